@@ -19,7 +19,7 @@ export CGO_ENABLED = 0
 STAMP = $$(./deploy/packaging/version.sh ldflags)
 
 .PHONY: run cluster demo bench bench-peers
-.PHONY: help build install deps tools seaweedfs fuzz compare-release screenshots package release wordpress
+.PHONY: help build install deps tools seaweedfs fuzz screenshots package release wordpress
 
 ### Building and running
 
@@ -207,10 +207,6 @@ bench-peers: tools
 	$(GO) -C bench/peers test ./...
 	cd bench/peers && $$($(GO) -C ../.. tool -n staticcheck) ./...
 	./bench/peers/bench.sh
-
-## compare-release: send the same requests to this build and to RELEASED=path/to/ticketing, and print the differences
-compare-release:
-	$(TEST) -count=1 -tags released -run TestSameAnswers -v ./test/contract -args -released "$(abspath $(RELEASED))"
 
 ## chaos: run make faults, then randomized kills, power losses and placement plans with SEEDS seeds
 chaos: tools build faults

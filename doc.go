@@ -7,14 +7,12 @@
 //
 // # Public packages
 //
-// Other modules may import these packages, whose exported names stay compatible:
+// Other modules may import two packages, and the types of [ticketing/api] and [ticketing/domain] in their signatures:
 //
 //   - [ticketing/client] calls the HTTP API.
 //   - [ticketing/plugins/sdk/go] is the SDK for rules that are written in Go.
-//   - [ticketing/plugins/abi] defines the contract between the server and a rule.
-//   - [ticketing/domain] has the types, events, errors and service interfaces.
-//   - [ticketing/config] loads and validates the settings.
-//   - [ticketing/gateway] serves the API and the pages.
+//
+// A release breaks them only with an upgrade step in its changelog. All other packages change freely.
 //
 // # Reading the code
 //

@@ -20,7 +20,7 @@ type Attachment struct {
 	Animated bool `json:"animated,omitzero"`
 }
 
-// Attachments are the images of a post or comment. They are used by pointer, so that those types stay comparable.
+// Attachments are the images of a post or comment.
 type Attachments []Attachment
 
 // All returns the images. The receiver may be nil.

@@ -10,7 +10,7 @@ type Branding struct {
 	DarkLogo *Logo `json:"darkLogo,omitempty"` // replaces Logo in dark mode
 	Icon     *Logo `json:"icon,omitempty"`     // the uploaded tab icon
 	HideName bool  `json:"hideName,omitzero"`  // Logo is shown instead of the name
-	// Links is nil if none are set here. It is a pointer so that Branding is comparable.
+	// Links is nil if none are set here.
 	Links *[]FooterLink `json:"links,omitempty"`
 }
 

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// RowTags lists the tags of an imported post as its source spells them, separated by commas. It is a string so that
-// [Row] is comparable. In JSON it is an array.
+// RowTags lists the tags of an imported post as its source spells them, separated by commas. In JSON it is an array.
 type RowTags string
 
 // SplitTags divides a list of tags at Latin, Arabic, Chinese and Japanese commas.

@@ -47,7 +47,6 @@ type ReviewImage struct {
 	Matches    []ReviewImageMatch `json:"matches,omitempty"` // when the content was written
 }
 
-// ReviewImages are used by pointer in the types that must stay comparable.
 type ReviewImages []ReviewImage
 
 // All returns the images. The receiver may be nil.

@@ -46,7 +46,7 @@ type Figures struct {
 	LogBytes         float64 `json:"logBytes,omitempty"`       // appended to the Raft logs of all replicas
 	CompactionDebt   float64 `json:"compactionDebt,omitempty"` // of all servers, at the end
 
-	// Totals of all servers. CountingServers is how many count database operations; older releases do not.
+	// Totals of all servers. CountingServers is how many count database operations.
 	Allocations     float64 `json:"allocations,omitempty"`
 	AllocatedBytes  float64 `json:"allocatedBytes,omitempty"`
 	Reads           float64 `json:"reads,omitempty"`

@@ -40,46 +40,15 @@ func (c *Client) DownloadImage(ctx context.Context, id domain.ID, size domain.Im
 	return file, err
 }
 
-// CreatePostWithImages is [Client.CreatePost] with uploads from [Client.UploadImage]. The body may be empty.
-func (c *Client) CreatePostWithImages(ctx context.Context, key, title, body string,
-	images ...AttachmentRef) (Post, error) {
-	in := withImages(c.withFormat(map[string]string{"title": title, "body": body}), images)
-	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)
-}
-
-// NewComment is the input of [Client.CreateCommentWithImages].
-type NewComment struct {
-	Post, Parent domain.ID // Parent may be zero
-	Text         string    // may be empty
-	Images       []AttachmentRef
-}
-
-// CreateCommentWithImages is [Client.CreateComment] with uploads from [Client.UploadImage].
-func (c *Client) CreateCommentWithImages(ctx context.Context, key string, m NewComment) (Comment, error) {
-	in := withImages(c.withFormat(map[string]string{"text": m.Text}), m.Images)
-	if !m.Parent.IsZero() {
-		in["parentId"] = m.Parent
-	}
-	return c.comment(ctx, request{method: http.MethodPost, path: comments(m.Post), keyed: true, key: key}, in)
-}
-
 // SetPostImages replaces a post's images, if it still has the ETag. Without images, it removes them.
 func (c *Client) SetPostImages(ctx context.Context, id domain.ID, etag string, images ...AttachmentRef) (Post, error) {
 	r := request{method: http.MethodPatch, path: "/api/posts/" + id.String(), keyed: true, match: etag}
-	return c.post(ctx, r, withImages(nil, images))
+	return c.post(ctx, r, requestBody(nil, WithImages(images...)))
 }
 
 // SetCommentImages is [Client.SetPostImages] for a comment.
 func (c *Client) SetCommentImages(ctx context.Context, post, id domain.ID, etag string,
 	images ...AttachmentRef) (Comment, error) {
 	r := request{method: http.MethodPatch, path: comments(post) + "/" + id.String(), keyed: true, match: etag}
-	return c.comment(ctx, r, withImages(nil, images))
-}
-
-func withImages(fields map[string]string, images []AttachmentRef) map[string]any {
-	in := map[string]any{"images": append([]AttachmentRef{}, images...)} // null would keep the images
-	for name, value := range fields {
-		in[name] = value
-	}
-	return in
+	return c.comment(ctx, r, requestBody(nil, WithImages(images...)))
 }

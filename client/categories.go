@@ -45,12 +45,6 @@ func (c *Client) DeleteCategory(ctx context.Context, slug string) error {
 	return err
 }
 
-// CreatePostInCategory is [Client.CreatePost] with the slug of a category.
-func (c *Client) CreatePostInCategory(ctx context.Context, key, slug, title, body string) (Post, error) {
-	in := c.withFormat(map[string]string{"title": title, "body": body, "category": slug})
-	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)
-}
-
 // MovePostToCategory moves a topic to a category of the main forum, or to none if the slug is empty. It requires the
 // moderator role.
 func (c *Client) MovePostToCategory(ctx context.Context, id domain.ID, slug string) (Post, error) {

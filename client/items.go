@@ -11,8 +11,8 @@ import (
 
 // CreatePost creates a post. key is an idempotency key of 8 to 128 visible characters: repeating the call with the same
 // key returns the same post. If key is empty, the client generates one.
-func (c *Client) CreatePost(ctx context.Context, key, title, body string) (Post, error) {
-	in := c.withFormat(map[string]string{"title": title, "body": body})
+func (c *Client) CreatePost(ctx context.Context, key, title, body string, fields ...Field) (Post, error) {
+	in := requestBody(c.withFormat(map[string]string{"title": title, "body": body}), fields...)
 	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)
 }
 
@@ -121,8 +121,9 @@ func comments(post domain.ID) string { return "/api/posts/" + post.String() + "/
 
 // CreateComment adds a comment to a post. If parent is not zero, the comment is a reply to that comment. key is an
 // idempotency key, as in [Client.CreatePost].
-func (c *Client) CreateComment(ctx context.Context, key string, post, parent domain.ID, text string) (Comment, error) {
-	in := c.withFormat(map[string]string{"text": text})
+func (c *Client) CreateComment(ctx context.Context, key string, post, parent domain.ID, text string,
+	fields ...Field) (Comment, error) {
+	in := requestBody(c.withFormat(map[string]string{"text": text}), fields...)
 	if !parent.IsZero() {
 		in["parentId"] = parent.String()
 	}

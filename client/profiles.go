@@ -18,11 +18,6 @@ func (c *Client) Profile(ctx context.Context, handle string) (p Profile, err err
 	return p, err
 }
 
-// SignUpWithHandle is [Client.SignUp] with a chosen handle instead of one derived from the name.
-func (c *Client) SignUpWithHandle(ctx context.Context, email, password, name, handle string) (User, error) {
-	return c.SignUpWith(ctx, NewAccount{Email: email, Password: password, Name: name, Handle: handle})
-}
-
 // SetHandle changes the user's handle.
 func (c *Client) SetHandle(ctx context.Context, handle string) (User, error) {
 	r := request{method: http.MethodPut, path: "/api/users/me/handle", keyed: true}

@@ -16,21 +16,6 @@ type (
 	NewInvitation = api.NewInvitation
 )
 
-// NewAccount is a sign-up with all of its options.
-type NewAccount struct {
-	Email      string `json:"email"`
-	Password   string `json:"password"`
-	Name       string `json:"name,omitempty"`
-	Handle     string `json:"handle,omitempty"`
-	Invitation string `json:"invitation,omitempty"` // the link, or its token
-	Message    string `json:"message,omitempty"`    // for the moderators, if sign-ups need approval
-}
-
-// SignUpWith is [Client.SignUp] with more options.
-func (c *Client) SignUpWith(ctx context.Context, in NewAccount) (User, error) {
-	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/signup", keyed: true, anonymous: true}, in)
-}
-
 // CreateInvitation returns a link with which people can sign up.
 func (c *Client) CreateInvitation(ctx context.Context, in NewInvitation) (i Invitation, err error) {
 	_, err = c.send(ctx, request{method: http.MethodPost, path: invitationsPath, keyed: true}, in, &i)

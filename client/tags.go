@@ -8,15 +8,6 @@ import (
 	"ticketing/domain"
 )
 
-// CreateTaggedPost is [Client.CreatePost] with tags.
-func (c *Client) CreateTaggedPost(ctx context.Context, key, title, body string, tags ...string) (Post, error) {
-	in := map[string]any{"tags": append([]string{}, tags...)}
-	for name, value := range c.withFormat(map[string]string{"title": title, "body": body}) {
-		in[name] = value
-	}
-	return c.post(ctx, request{method: http.MethodPost, path: "/api/posts", keyed: true, key: key}, in)
-}
-
 // SetTags replaces a post's tags, if the post still has the ETag; "*" is any. Like any edit, it makes a new revision.
 func (c *Client) SetTags(ctx context.Context, id domain.ID, etag string, tags ...string) (Post, error) {
 	r := request{method: http.MethodPatch, path: "/api/posts/" + id.String(), keyed: true, match: etag}

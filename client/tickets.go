@@ -92,13 +92,6 @@ func (c *Client) Appeal(ctx context.Context, kind domain.ItemKind, subject domai
 	return c.ticket(ctx, "/api/tickets", "", in)
 }
 
-// AppealTicket asks the moderators to reconsider the content that a ticket is about.
-//
-// Deprecated: use [Client.Appeal], which needs no ticket.
-func (c *Client) AppealTicket(ctx context.Context, id domain.ID, text string) (Ticket, error) {
-	return c.ticket(ctx, "/api/tickets/"+id.String()+"/appeal", "", map[string]string{"text": text})
-}
-
 // Claim assigns a ticket to the user for 15 minutes, or extends the claim. It requires the moderator role.
 func (c *Client) Claim(ctx context.Context, id domain.ID) (Ticket, error) {
 	return c.ticket(ctx, "/api/tickets/"+id.String()+"/claim", "", nil)

@@ -13,8 +13,8 @@ import (
 // SignUp creates an account, but does not sign in. If the server hides whether an address is registered (the
 // signup.strict setting), SignUp returns a zero User, and the server sends the next steps by email.
 // The same happens if the address has an imported account that nobody has claimed.
-func (c *Client) SignUp(ctx context.Context, email, password, name string) (User, error) {
-	in := map[string]string{"email": email, "password": password, "name": name}
+func (c *Client) SignUp(ctx context.Context, email, password, name string, fields ...Field) (User, error) {
+	in := requestBody(map[string]string{"email": email, "password": password, "name": name}, fields...)
 	return c.user(ctx, request{method: http.MethodPost, path: "/api/users/signup", keyed: true, anonymous: true}, in)
 }
 
@@ -28,15 +28,6 @@ func (c *Client) user(ctx context.Context, r request, in any) (User, error) {
 // Me returns the user who is signed in.
 func (c *Client) Me(ctx context.Context) (User, error) {
 	return c.user(ctx, request{method: http.MethodGet, path: "/api/users/me"}, nil)
-}
-
-// CurrentUser returns the signed-in user, or nil if the client is anonymous.
-func (c *Client) CurrentUser(ctx context.Context) (*User, error) {
-	var out struct {
-		User *User `json:"currentUser"`
-	}
-	_, err := c.get(ctx, "/api/users/currentuser", nil, &out)
-	return out.User, err
 }
 
 // Names returns the display names of up to 100 users. Unknown IDs are omitted.

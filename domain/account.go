@@ -34,7 +34,7 @@ type RemoveUser struct {
 	PasswordHash string `cbor:"3,keyasint"`
 	// SSO means that the app which created the account has just authenticated its owner, so no password is checked.
 	SSO bool `cbor:"4,keyasint,omitempty"`
-	// Erasure is ignored unless an operator deletes the account, and before [Format11].
+	// Erasure is ignored unless an operator deletes the account.
 	Erasure ContentErasure `cbor:"1100,keyasint,omitzero"`
 }
 

@@ -44,7 +44,7 @@ type Suspend struct {
 	Reason string    `cbor:"5,keyasint,omitempty"`
 
 	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
-	// Imported marks a change that follows a ban from an export. It causes no webhook event, and needs [Format7].
+	// Imported marks a change that follows a ban from an export. It causes no webhook event.
 	Imported bool `cbor:"190,keyasint,omitempty"`
 }
 

@@ -62,7 +62,7 @@ type APIKey struct {
 	CreatedBy ID        `cbor:"10,keyasint"`
 	ExpiresAt time.Time `cbor:"11,keyasint,omitzero"` // zero: never
 	UsedAt    time.Time `cbor:"12,keyasint,omitzero"` // the last use, to the minute; zero: never
-	// Expired is set some time after ExpiresAt, from [Format10] on. The key then stays expired whatever the clock shows.
+	// Expired is set some time after ExpiresAt. The key then stays expired whatever the clock shows.
 	Expired bool `cbor:"13,keyasint,omitempty"`
 
 	Custody       Custody `cbor:"1260,keyasint,omitzero"`

@@ -12,7 +12,7 @@ const (
 	ScopeModerate                    // act as a moderator
 	ScopeRules                       // upload plugins and change rules
 	ScopeEvents                      // receive events
-	ScopeSpaces                      // create and change spaces, and manage their members; from Format6 on
+	ScopeSpaces                      // create and change spaces, and manage their members
 )
 
 var scopeNames = [...]string{"judge", "read", "write", "moderate", "rules", "events", "spaces"}

@@ -9,7 +9,7 @@ import (
 const MaxDailyMessages = 10
 
 // AppliedEffects are the [RuleEffects] of a decision that the moderation service has carried out. Copies of a decision
-// share them, so they are replaced and never changed in place. They need [Format9].
+// share them, so they are replaced and never changed in place.
 type AppliedEffects struct {
 	Messages []SentMessage `cbor:"1,keyasint,omitempty" json:"messages,omitempty"`
 	Labels   []AddedLabel  `cbor:"2,keyasint,omitempty" json:"authorLabels,omitempty"`

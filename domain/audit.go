@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// ServiceAudit is the name of the service that stores the audit log. It exists from Format6 on.
+// ServiceAudit is the name of the service that stores the audit log.
 const ServiceAudit = "audit"
 
 // Actions that the audit service itself reacts to, or records.

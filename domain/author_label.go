@@ -12,8 +12,8 @@ const (
 	LabelRemovalDays = 30
 )
 
-// An AuthorLabel marks an account or an external author in one space. Rules can test it, and only moderators see it.
-// It is stored in the author's moderation shard, and needs [Format9].
+// An AuthorLabel marks an account or an external author in one space. Rules can test it, and only moderators see it. It
+// is stored in the author's moderation shard.
 type AuthorLabel struct {
 	Author     ID        `cbor:"1,keyasint,omitzero"`
 	ExternalID string    `cbor:"2,keyasint,omitempty"`

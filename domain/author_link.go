@@ -27,7 +27,7 @@ const (
 	MaxLinkKey          = 200
 )
 
-// An AuthorLink is a keyed hash of something that authors can share. Links need [Format8].
+// An AuthorLink is a keyed hash of something that authors can share.
 type AuthorLink struct {
 	Kind  LinkKind  `cbor:"1,keyasint"`
 	Hash  [16]byte  `cbor:"2,keyasint"`
@@ -53,7 +53,7 @@ type AuthorLinks struct {
 	Distinct []DistinctAuthor `cbor:"4,keyasint,omitempty"`
 	// ExternalID is the caller's ID of an external author. Events do not have it.
 	ExternalID string `cbor:"5,keyasint,omitempty"`
-	// Deleted says that the account is deleted, so its links count only during a ban or mute. It needs [Format9].
+	// Deleted says that the account is deleted, so its links count only during a ban or mute.
 	Deleted bool `cbor:"6,keyasint,omitempty"`
 }
 

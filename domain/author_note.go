@@ -9,7 +9,7 @@ import (
 const MaxAuthorNotes = 100
 
 // An AuthorNote is what a moderator wrote about an account or an external author, for the space's other moderators. It
-// is stored in the author's slot, which its ID shares. Notes need [Format8].
+// is stored in the author's slot, which its ID shares.
 type AuthorNote struct {
 	ID         ID        `cbor:"1,keyasint"`
 	Author     ID        `cbor:"2,keyasint"`

@@ -76,7 +76,7 @@ type Backtest struct {
 	ConfigFrom ConfigSource `cbor:"20,keyasint,omitempty" json:"configFrom,omitzero"`
 	// Space is set for a backtest of a space's own rule, which covers only that space's content.
 	Space string `cbor:"38,keyasint,omitempty" json:"space,omitzero"`
-	// Limits replaces the limits of the rule, unless it is nil. It requires [Format11].
+	// Limits replaces the limits of the rule, unless it is nil.
 	Limits *RuleLimits `cbor:"1100,keyasint,omitempty" json:"limits,omitzero"`
 }
 
@@ -103,12 +103,12 @@ type BacktestReport struct {
 	Micros    uint64    `cbor:"14,keyasint,omitempty" json:"micros"` // the time spent in the rule
 	// Unseen counts the decisions that were made before the server started to store evidence.
 	Unseen uint64 `cbor:"15,keyasint,omitempty" json:"unseen"`
-	// Unrecorded counts the evaluated items from before [Format9], if the candidate reads a field that they lack.
+	// Unrecorded counts the evaluated items from before format 9, if the candidate reads a field that they lack.
 	Unrecorded uint64 `cbor:"700,keyasint,omitempty" json:"unrecorded,omitzero"`
 	// WouldLabel counts the items whose author the candidate would have labeled. A backtest does not simulate these
 	// labels, so later items do not see them.
 	WouldLabel uint64 `cbor:"701,keyasint,omitempty" json:"wouldLabel,omitzero"`
-	// Failures are samples of the items on which the candidate failed. They require [Format9].
+	// Failures are samples of the items on which the candidate failed.
 	Failures []Sample `cbor:"702,keyasint,omitempty" json:"failures,omitzero"`
 }
 
@@ -179,7 +179,7 @@ type Sample struct {
 	Detail  string   `cbor:"7,keyasint,omitempty" json:"detail,omitzero"`
 	Human   bool     `cbor:"8,keyasint,omitempty" json:"human,omitzero"` // whether a moderator decided
 
-	// Decision and Failure, the cause of the candidate's failure, require [Format9].
+	// Failure is the cause of the candidate's failure.
 	Decision ID     `cbor:"9,keyasint,omitzero" json:"decisionId,omitzero"`
 	Failure  string `cbor:"10,keyasint,omitempty" json:"failure,omitzero"`
 }
@@ -198,7 +198,7 @@ type StartBacktest struct {
 	Labels Labels     `cbor:"10,keyasint,omitzero"` // additional ground truth, stored with the backtest
 	// ConfigFrom is set by the service. Callers leave it empty.
 	ConfigFrom ConfigSource `cbor:"11,keyasint,omitempty"`
-	Space      string       `cbor:"29,keyasint,omitempty"` // see Backtest.Space; requires Format6
+	Space      string       `cbor:"29,keyasint,omitempty"` // see Backtest.Space
 
 	Limits *RuleLimits `cbor:"1100,keyasint,omitempty"` // see Backtest.Limits; not allowed in a space
 }

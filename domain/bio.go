@@ -1,7 +1,6 @@
 package domain
 
 import (
-	"context"
 	"strings"
 	"unicode/utf8"
 )
@@ -20,14 +19,14 @@ func CheckBio(bio string) error {
 	return nil
 }
 
-// SetBio changes the text on a user's profile. Unless By is that user, it must be a moderator, and Bio must be empty.
-// From [Format8] on, a bio that a moderator has removed is Invalid.
+// SetBio changes the text on a user's profile. Unless By is that user, it must be a moderator, and Bio must be empty. A
+// bio that a moderator has removed is Invalid.
 type SetBio struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	User ID        `cbor:"3,keyasint"`
 	Bio  string    `cbor:"4,keyasint,omitempty"`
-	// Ticket, if set, holds Bio for review because of Reason, and keeps the published bio. It needs [Format8].
+	// Ticket, if set, holds Bio for review because of Reason, and keeps the published bio.
 	Ticket ID     `cbor:"5,keyasint,omitzero"`
 	Reason string `cbor:"6,keyasint,omitempty"`
 	Crisis bool   `cbor:"7,keyasint,omitempty"` // see [BioReview]
@@ -35,8 +34,8 @@ type SetBio struct {
 	Grounds RemovalGrounds `cbor:"40,keyasint,omitzero"`
 }
 
-// BioReview is the review of a bio that was held, from [Format8] on. Its ticket has the kind [TicketHeld], the item
-// [KindBio], no subject, and the bio as its text. A background job opens the ticket and applies its outcome.
+// BioReview is the review of a bio that was held. Its ticket has the kind [TicketHeld], the item [KindBio], no subject,
+// and the bio as its text. A background job opens the ticket and applies its outcome.
 type BioReview struct {
 	Ticket ID     `cbor:"1,keyasint"`
 	Reason string `cbor:"2,keyasint,omitempty"` // for moderators
@@ -44,9 +43,4 @@ type BioReview struct {
 	Pending string `cbor:"3,keyasint,omitempty"`
 	Applied uint64 `cbor:"4,keyasint,omitempty"` // the last [Ticket.Moved] that the account reflects
 	Crisis  bool   `cbor:"5,keyasint,omitempty"` // the bio states an intent to self-harm, so the ticket is urgent
-}
-
-// BioService changes bios. It needs [Format7]. The caller runs the rules on the text.
-type BioService interface {
-	SetBio(ctx context.Context, c SetBio) (User, Position, error)
 }

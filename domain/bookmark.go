@@ -32,7 +32,7 @@ type SetBookmark struct {
 	Saved bool `cbor:"5,keyasint,omitempty"`
 }
 
-// EvBookmarksChanged is emitted by the users service, from [Format8] on.
+// EvBookmarksChanged is emitted by the users service.
 const EvBookmarksChanged EventType = 490
 
 // BookmarksChanged carries all bookmarks of a user.
@@ -46,7 +46,7 @@ func (e BookmarksChanged) Header() (EventType, ID, ID, uint32) {
 	return EvBookmarksChanged, e.User, e.User, 0
 }
 
-// EvBookmarkChanged is emitted by the users service, from [Format11] on.
+// EvBookmarkChanged is emitted by the users service.
 const EvBookmarkChanged EventType = 491
 
 // BookmarkChanged adds one bookmark after the user's others, or removes it.

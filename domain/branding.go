@@ -1,15 +1,12 @@
 package domain
 
-import "context"
-
 // MaxLogoBytes limits the size of a stored logo. Larger uploads are scaled down to fit.
 const MaxLogoBytes = 32 << 10
 
 // MaxFooterLinks limits the owner's links in the footer of each page.
 const MaxFooterLinks = 6
 
-// Branding is the appearance of the site or of a space. Accent and Logo require Format6, and the other fields
-// [Format11]. Only the site has an Icon and Links.
+// Branding is the appearance of the site or of a space. Only the site has an Icon and Links.
 type Branding struct {
 	Accent string `cbor:"1,keyasint,omitempty"` // as #rrggbb; empty for the default
 	Logo   Logo   `cbor:"2,keyasint,omitzero"`
@@ -33,7 +30,7 @@ type FooterLink struct {
 	URL   string `cbor:"2,keyasint,omitempty"`
 }
 
-// FooterLinks holds links in display order, followed by zero values. It is an array so that [Branding] is comparable.
+// FooterLinks holds links in display order, followed by zero values.
 type FooterLinks [MaxFooterLinks]FooterLink
 
 // List returns the links without the unused entries.
@@ -61,14 +58,6 @@ type BrandingChange struct {
 	IconImage []byte `cbor:"9,keyasint,omitempty"` // the content of Icon
 }
 
-// Format returns the cluster format that the change needs.
-func (c *BrandingChange) Format() int {
-	if c.DarkLogo != nil || c.Icon != nil || c.HideName != nil || c.Links != nil {
-		return Format11
-	}
-	return Format6
-}
-
 // apply does nothing if c is nil.
 func (c *BrandingChange) apply(b *Branding) {
 	if c == nil {
@@ -81,11 +70,4 @@ func (c *BrandingChange) apply(b *Branding) {
 	setIfPresent(&b.Icon, c.Icon)
 	setIfPresent(&b.HideName, c.HideName)
 	setIfPresent(&b.Links, c.Links)
-}
-
-// LogoSource reads stored logos. The caller checks that the viewer can read the space.
-type LogoSource interface {
-	// LogoImage returns the content of a space's logo, or of the site's for FirstSpace. The error is NotFound unless
-	// file names the current logo, dark logo or icon.
-	LogoImage(ctx context.Context, space, file string) ([]byte, error)
 }

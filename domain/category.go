@@ -17,16 +17,16 @@ const (
 const mainForumName = "Main forum"
 
 // A Category groups topics of the default space. Unlike a [Space], it isolates nothing: its topics have the forum's
-// readers, moderators, rules, strikes and learned policies. Categories need [Format9].
+// readers, moderators, rules, strikes and learned policies.
 type Category struct {
 	// Slug identifies the category in URLs and in [Post.Category]. It never changes.
 	Slug        string `cbor:"1,keyasint" json:"slug"`
 	Name        string `cbor:"2,keyasint" json:"name"`
 	Description string `cbor:"3,keyasint,omitempty" json:"description,omitempty"`
 
-	// Color is #rrggbb. Before [Format11] it is not stored: see [Categories.WithColors].
+	// Color is #rrggbb. Categories from before format 11 have none: see [Categories.WithColors].
 	Color string `cbor:"4,keyasint,omitempty" json:"color,omitempty"`
-	// StaffThreads lets only moderators and operators put topics into the category. It needs [Format11].
+	// StaffThreads lets only moderators and operators put topics into the category.
 	StaffThreads bool `cbor:"5,keyasint,omitempty" json:"staffThreads,omitzero"`
 }
 
@@ -98,10 +98,6 @@ type CategoryChange struct {
 
 	Color        *string `cbor:"6,keyasint,omitempty"` // an empty string selects a color that no other category has
 	StaffThreads *bool   `cbor:"7,keyasint,omitempty"`
-}
-
-func (c *CategoryChange) needsFormat11() bool {
-	return c != nil && (c.Color != nil || c.StaffThreads != nil)
 }
 
 func (c *CategoryChange) apply(s *Site) error {
@@ -203,13 +199,10 @@ func (c *CategoryChange) auditFacts() auditFacts {
 	}
 }
 
-// CheckCategoryIn returns an error unless a post in a space can have a category in a cluster format. The caller checks
-// that the category exists. An empty category is always valid.
-func CheckCategoryIn(category, space string, format int) error {
-	if category == "" {
-		return nil
-	}
-	if space != FirstSpace {
+// CheckCategoryIn returns an error unless a post in a space can have a category. The caller checks that the category
+// exists. An empty category is always valid.
+func CheckCategoryIn(category, space string) error {
+	if category != "" && space != FirstSpace {
 		return InvalidField("category", "Only topics of the main forum have a category.")
 	}
 	return nil

@@ -1,6 +1,6 @@
 package domain
 
-// A ChatEvent adds to a [JudgeText] what a federated chat needs. It exists from [Format8] on.
+// A ChatEvent adds to a [JudgeText] what a federated chat needs.
 //
 // The event may have no text. Only sanctions apply to it then, and nothing is stored or counted. An event that was
 // created before a sanction is exempt from it, up to [MaxEventsBeforeSanction] times.

@@ -26,62 +26,8 @@ const FirstFormat = 1
 // at startup.
 const FloorFormat = 11
 
-// PlatformFormat introduced the plugin version lifecycle, candidates, signatures, evidence, statistics and backtests.
-// Earlier releases do not know these events, and would leave stale records behind when they change the underlying data.
-const PlatformFormat = 2
-
-// TablesFormat introduced snapshot transfer as database tables instead of key-value pairs.
-const TablesFormat = 3
-
-// UndoFormat introduced undoing decisions. Earlier releases would leave the undone decision in effect.
-const UndoFormat = 4
-
-// PeopleFormat introduced suspensions, display names that need approval, and email address changes. Earlier releases
-// would drop this data on the next change to the account.
-const PeopleFormat = 5
-
-// RemovalFormat introduced recording a moderator's removal as a rejection. Earlier releases delete the item instead,
-// and keep no record.
-const RemovalFormat = 5
-
-// StandingFormat introduced importing items with their [Standing]. Earlier releases would run the rules on them.
-const StandingFormat = 5
-
-// SpaceFormat introduced spaces and external content.
-const SpaceFormat = 5
-
-// ProgramsFormat introduced API keys.
-const ProgramsFormat = 5
-
-// SiteFormat introduced the [Site] settings and their event.
-const SiteFormat = 5
-
-// MarkdownFormat introduced [Markdown] content. Earlier releases would display and evaluate the markup as plain text.
-const MarkdownFormat = 5
-
-// WebhookFormat introduced webhooks, and the moderation events that only webhooks need.
-const WebhookFormat = 5
-
-// Format6 is the cluster format of release bfddd1e7.
-const Format6 = 6
-
-// Format7 is the cluster format of release c4763763.
-const Format7 = 7
-
-// Format8 is the cluster format of release 8bd709b0.
-const Format8 = 8
-
-// Format9 is the cluster format of release 1b88f14d.
-const Format9 = 9
-
-// Format10 is the cluster format of release c0643456.
-const Format10 = 10
-
-// Format11 is the cluster format of release 4a5242162.
-const Format11 = 11
-
-// Format12 is the cluster format for data that release 4a5242162 would drop or misread. A command must check for it
-// before it stores or sends such data.
+// Format12 is the cluster format for data that release 4a5242162 would drop or misread. It is the only format that code
+// may check for. The first commit after a release raises [FloorFormat], and deletes this constant with its checks.
 const Format12 = 12
 
 // NeedsFormat returns a Conflict error if the cluster's format (have) is older than a feature requires (want).

@@ -1,7 +1,5 @@
 package domain
 
-import "context"
-
 // ServiceShards is a service with the number of its shards.
 type ServiceShards struct {
 	Service string `cbor:"1,keyasint"`
@@ -82,13 +80,6 @@ type RaiseReplication struct {
 	Meta        `cbor:"1,keyasint"`
 	By          Principal `cbor:"2,keyasint"`
 	Replication int       `cbor:"3,keyasint"`
-}
-
-// A ReplicationService changes the cluster's replication factor.
-type ReplicationService interface {
-	// RaiseReplication fails with Invalid unless the number is 1, 3 or 5, with Forbidden unless an operator asks, and
-	// with Conflict if the number is below the current one or the cluster's format is older than [Format11].
-	RaiseReplication(ctx context.Context, c RaiseReplication) error
 }
 
 // ExtendCluster adds missing services to the cluster map, and leaves existing services unchanged. It spreads the new

@@ -71,10 +71,10 @@ type Meta struct {
 	// Fresh means that ID was generated for this call. It cannot have been committed before the first attempt, so the
 	// shard can skip the deduplication lookup. Fresh is never sent to other nodes.
 	Fresh bool `cbor:"-"`
-	// Audit, if set, is committed as an [AuditRecorded] event together with the command's effects. It needs Format6.
+	// Audit, if set, is committed as an [AuditRecorded] event together with the command's effects.
 	Audit *AuditRecord `cbor:"180,keyasint,omitempty"`
-	// RetryNote, if set, is stored with the reply. It holds the parts of a request's response that do not follow from the
-	// reply, and must contain neither secrets nor users' content. It needs Format10.
+	// RetryNote, if set, is stored with the reply. It holds the parts of a request's response that do not follow from
+	// the reply, and must contain neither secrets nor users' content.
 	RetryNote string `cbor:"920,keyasint,omitempty"`
 }
 

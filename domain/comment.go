@@ -95,29 +95,28 @@ type CreateComment struct {
 	// Standing is the status that an imported comment keeps. If it is nil, the rules evaluate the comment.
 	Standing *Standing  `cbor:"12,keyasint,omitempty"`
 	Format   TextFormat `cbor:"13,keyasint,omitempty"`
-	// Email describes the author's address, from Format6 on.
+	// Email describes the author's address.
 	Email AuthorEmail `cbor:"19,keyasint,omitzero"`
 	// OnTopicLink is as in [Signals].
 	OnTopicLink bool `cbor:"290,keyasint,omitempty"`
 	// Quotes are verified by the caller.
 	Quotes QuoteSet `cbor:"490,keyasint,omitempty"`
-	// Attributions selects further quotes, of which rules skip only the attribution. It needs Format9.
+	// Attributions selects further quotes, of which rules skip only the attribution.
 	Attributions QuoteSet `cbor:"491,keyasint,omitempty"`
-	// ImportID is the [Import] that creates the comment, from Format6 on. It may be zero.
+	// ImportID is the [Import] that creates the comment. It may be zero.
 	ImportID ID `cbor:"54,keyasint,omitzero"`
 	// AutoLockAt is when the thread locks by age, or zero if it does not. See [Post.AutoLockAt].
 	AutoLockAt time.Time `cbor:"25,keyasint,omitzero"`
-	// Mentions are the accounts that the text mentions, from Format6 on.
+	// Mentions are the accounts that the text mentions.
 	Mentions *Mentions `cbor:"34,keyasint,omitempty"`
 	// Merged says that Post was merged into another [Thread], which the caller has found to be open. The status and the
-	// lock of Post itself then do not matter. It needs Format7.
+	// lock of Post itself then do not matter.
 	Merged bool `cbor:"70,keyasint,omitempty"`
 	// Images must be attached to ID; see [AttachImages].
 	Images *Images `cbor:"220,keyasint,omitempty"`
-	// Topic is for the comment's [Signals]. It needs Format10.
-	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
-	// Page is ignored before Format10.
-	Page *ReportedPage `cbor:"860,keyasint,omitempty"`
+	// Topic is for the comment's [Signals].
+	Topic *TopicFacts   `cbor:"810,keyasint,omitempty"`
+	Page  *ReportedPage `cbor:"860,keyasint,omitempty"`
 }
 
 // Check returns an Invalid error if the comment's text is not valid. A comment that is imported as deleted needs no
@@ -142,17 +141,17 @@ type EditComment struct {
 	Text    string    `cbor:"4,keyasint"`
 	IfMatch uint64    `cbor:"5,keyasint"`
 	Reason  string    `cbor:"6,keyasint,omitempty"`
-	// Email describes the editor's address, from Format6 on.
+	// Email describes the editor's address.
 	Email AuthorEmail `cbor:"12,keyasint,omitzero"`
 	// OnTopicLink is as in [Signals].
 	OnTopicLink bool `cbor:"290,keyasint,omitempty"`
 	// Quotes are verified by the caller.
 	Quotes QuoteSet `cbor:"490,keyasint,omitempty"`
-	// Attributions selects further quotes, of which rules skip only the attribution. It needs Format9.
+	// Attributions selects further quotes, of which rules skip only the attribution.
 	Attributions QuoteSet `cbor:"491,keyasint,omitempty"`
 	// AutoLockAt is as in [CreateComment].
 	AutoLockAt time.Time `cbor:"18,keyasint,omitzero"`
-	// Mentions are the accounts that the text mentions, from Format6 on.
+	// Mentions are the accounts that the text mentions.
 	Mentions *Mentions `cbor:"27,keyasint,omitempty"`
 	// Merged is as in [CreateComment].
 	Merged bool `cbor:"70,keyasint,omitempty"`
@@ -187,7 +186,7 @@ type CommentService interface {
 const MaxQuotes = 8
 
 // A QuoteSet selects among the first [MaxQuotes] top-level block quotes of a Markdown comment: those that repeat what
-// another user has published in the thread. Rules do not evaluate them. It needs [Format8].
+// another user has published in the thread. Rules do not evaluate them.
 type QuoteSet uint8
 
 // Has reports whether the set has the quote with an index.

@@ -42,14 +42,6 @@ func (s *Images) withoutAltTexts() *Images {
 	return NewImages(list)
 }
 
-// CheckFormat returns an error if there are images and the cluster format cannot store them.
-func (s *Images) CheckFormat(format int) error {
-	if len(s.All()) == 0 {
-		return nil
-	}
-	return nil
-}
-
 // EditedImages returns the images of the revision that an edit creates. A nil edit keeps the current images.
 func (c *Content) EditedImages(edit *Images) *Images {
 	if edit == nil {

@@ -15,7 +15,7 @@ const (
 )
 
 // A Conversation holds the messages around external content, for the moderators of its ticket. They are other people's
-// data, so they are never part of an [Item], of an [OutsideText] or of a [Ticket]. It needs [Format9].
+// data, so they are never part of an [Item], of an [OutsideText] or of a [Ticket].
 type Conversation struct {
 	Messages []ContextMessage `cbor:"1,keyasint,omitempty"` // oldest first
 }

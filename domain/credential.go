@@ -88,7 +88,7 @@ func (c *ChangeCredential) Format() int {
 	if c.Action == AdoptCredential {
 		return Format12
 	}
-	return ProgramsFormat
+	return FloorFormat
 }
 
 // RecordCustody replaces the custody of an API key or an app, unless its holder is no longer Replaces.

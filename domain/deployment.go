@@ -185,7 +185,7 @@ type ImpactSample struct {
 	Status  Status    `json:"-"` // the item's current status
 }
 
-// DeploymentService supports clients that deploy rules from files. It requires [Format9].
+// DeploymentService supports clients that deploy rules from files.
 type DeploymentService interface {
 	// Deployment returns the state of a space, or that of the server for [FirstSpace].
 	Deployment(ctx context.Context, space string) (Deployment, error)
@@ -193,4 +193,11 @@ type DeploymentService interface {
 	RecordApplied(ctx context.Context, c RecordApplied) error
 	// DryRun stores nothing. It is Limited if too many dry runs or previews are waiting.
 	DryRun(ctx context.Context, by Principal, space string, d *DryRun) (DryRunResult, error)
+
+	// Backtest is a dry run that a moderator may use for conditions and lists. If it is slow, its result is truncated,
+	// or it fails with Unavailable. The same user's next backtest cancels it with Conflict.
+	Backtest(ctx context.Context, by Principal, space string, d *DryRun) (DryRunResult, error)
+	// BacktestBeforeSaving is like Backtest, but has less time, and no other backtest cancels it.
+	BacktestBeforeSaving(ctx context.Context, by Principal, space string,
+		d *DryRun) (DryRunResult, error)
 }

@@ -8,7 +8,7 @@ import (
 // DeviceGrantLife is how long a user has to approve a device.
 const DeviceGrantLife = 10 * time.Minute
 
-// A DeviceGrant is a pending sign-in of a client that has no browser (RFC 8628), from [Format6] on.
+// A DeviceGrant is a pending sign-in of a client that has no browser (RFC 8628).
 type DeviceGrant struct {
 	UserCode string    `cbor:"1,keyasint"` // normalized: uppercase letters only
 	Hash     []byte    `cbor:"2,keyasint"` // SHA-256 of the device code

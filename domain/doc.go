@@ -4,6 +4,6 @@
 // The services in actors implement the interfaces, such as [CommentService] and [QueryService], and the gateway calls
 // them. Failures are reported as [*Error] values.
 //
-// This is a public package: exported names keep their meaning, and comparable structs stay comparable. Structs may gain
-// fields, so use keyed literals, and interfaces that the server implements may gain methods.
+// Only the types that appear in the signatures of package client are public. Structs may gain fields, so use keyed
+// literals. CBOR keys and event numbers are stored, and never change.
 package domain

@@ -5,9 +5,8 @@ import (
 	"slices"
 )
 
-// CheckDraft asks what the rules that speak before sending would say about a post or a comment. It changes nothing,
-// and needs [Format11]. Exactly one of Post and Comment is set, as it would be stored. The remaining fields are those
-// of [CommentCreated].
+// CheckDraft asks what the rules that speak before sending would say about a post or a comment. It changes nothing.
+// Exactly one of Post and Comment is set, as it would be stored. The remaining fields are those of [CommentCreated].
 type CheckDraft struct {
 	Meta    `cbor:"1,keyasint"`
 	Post    *Post    `cbor:"2,keyasint,omitempty"`

@@ -12,9 +12,3 @@ const (
 
 // DurableKeys returns the names of all durable keys.
 func DurableKeys() []DurableKey { return []DurableKey{DurableLinkKey, DurableExportKey} }
-
-// RestoredKeySource provides the durable keys that a cluster has taken over from a backup.
-type RestoredKeySource interface {
-	// RestoredKey returns nil if the key is derived from the cluster's own secret.
-	RestoredKey(name DurableKey) []byte
-}

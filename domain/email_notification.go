@@ -24,11 +24,11 @@ type EmailNotification struct {
 	Author     ID              `cbor:"5,keyasint,omitzero"` // who caused it, for flood limits; zero: moderation
 	// Version tells apart several notifications about one subject: the time of a decision, in Unix milliseconds.
 	Version int64 `cbor:"6,keyasint,omitempty"`
-	// Move says that the notification is about the move of a post at the time in Version. It needs [Format8].
+	// Move says that the notification is about the move of a post at the time in Version.
 	Move bool `cbor:"7,keyasint,omitempty"`
-	// Message says that it is about the rules' messages that were sent at the time in Version. It needs [Format9].
+	// Message says that it is about the rules' messages that were sent at the time in Version.
 	Message bool `cbor:"710,keyasint,omitempty"`
-	// SpamExpiry says that it warns of the deletion of unreviewed spam in Space. Both need [Format10].
+	// SpamExpiry says that it warns of the deletion of unreviewed spam in Space.
 	SpamExpiry bool   `cbor:"800,keyasint,omitempty"`
 	Space      string `cbor:"801,keyasint,omitempty"`
 	// Confirmation asks the guest who wrote Subject to confirm their [GuestEmail]. It has no categories.
@@ -48,7 +48,7 @@ type AddressedNotification struct {
 	EmailNotification `cbor:"1,keyasint"`
 	User              ID   `cbor:"2,keyasint"`
 	Daily             bool `cbor:"3,keyasint,omitempty"` // the user wants it in the digest
-	// Delay postpones an immediate email. Releases before [Format8] ignore it.
+	// Delay postpones an immediate email.
 	Delay time.Duration `cbor:"4,keyasint,omitempty"`
 }
 
@@ -62,7 +62,7 @@ type QueueNotifications struct {
 }
 
 // NotificationQueue is the durable queue of notification emails. [UserService.KeepMail] records the progress of each
-// email. It needs Format6.
+// email.
 type NotificationQueue interface {
 	QueueNotifications(ctx context.Context, c QueueNotifications) error
 	// NotifiedUpTo returns the last [QueueNotifications].Done of an event log, or the zero Position.

@@ -12,10 +12,11 @@ const (
 	EmailThreads                               // comments in threads that the user follows
 	EmailDecisions                             // moderation decisions about the user's content, and answers to tickets
 	EmailTickets                               // urgent tickets, for moderators
-	EmailSpaces                                // posts and comments in spaces that the user follows; from Format7 on
-	EmailHeld                                  // content that is held for review, for moderators; from Format7 on
+	EmailSpaces                                // posts and comments in spaces that the user follows
+	EmailHeld                                  // content that is held for review, for moderators
 
-	// EmailAll is the categories of Format6. Its value is part of unsubscribe links that were already sent.
+	// EmailAll is the categories that the first release with emails had. Its value is part of unsubscribe links that
+	// were already sent.
 	EmailAll = EmailReplies | EmailMentions | EmailThreads | EmailDecisions | EmailTickets
 	// EmailEvery is every category.
 	EmailEvery = EmailAll | EmailSpaces | EmailHeld
@@ -30,7 +31,7 @@ type EmailSettings struct {
 }
 
 // DefaultEmailSettings returns the settings of an account that its owner creates. Imported accounts, and those created
-// before Format6, have the zero value.
+// before format 6, have the zero value.
 func DefaultEmailSettings(language string) EmailSettings {
 	return EmailSettings{Immediate: EmailAll &^ EmailThreads, Daily: EmailThreads, Language: language}
 }
@@ -48,7 +49,7 @@ type ChangeEmailSettings struct {
 	GuestAddress ID `cbor:"5,keyasint,omitzero"`
 }
 
-// NotificationService stores what users want to be notified of. Its commands are Conflict before Format6.
+// NotificationService stores what users want to be notified of.
 type NotificationService interface {
 	GuestEmailService
 

@@ -32,7 +32,7 @@ func (s EmbedSettings) Format() int {
 	if s.Listed {
 		return Format12
 	}
-	return Format6
+	return FloorFormat
 }
 
 // Allows reports whether the value of an Origin header is one of the allowed origins.

@@ -30,7 +30,7 @@ type (
 	// may carry outdated roles.
 	UserChanged struct {
 		User User `cbor:"1,keyasint"`
-		// Imported marks a change of the suspension that comes from an export, from Format7 on.
+		// Imported marks a change of the suspension that comes from an export.
 		Imported bool `cbor:"190,keyasint,omitempty"`
 	}
 	// SessionEnded revokes a session. If Session is zero, it revokes all of the user's sessions that started up to At.
@@ -52,7 +52,7 @@ type (
 	PostCreated struct {
 		Post Post `cbor:"1,keyasint"`
 		By   ID   `cbor:"2,keyasint,omitzero"` // the importing user, if there is a Standing
-		// Email describes the author's address, from Format6 on.
+		// Email describes the author's address.
 		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
 		// Restored is the history of content from an export.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
@@ -63,9 +63,9 @@ type (
 		Post    Post     `cbor:"1,keyasint"`
 		Removal *Removal `cbor:"2,keyasint,omitempty"`
 		By      ID       `cbor:"3,keyasint,omitzero"` // the user who imported the revision with its [Standing]
-		// Email describes the author's address, from Format6 on.
+		// Email describes the author's address.
 		Email AuthorEmail `cbor:"9,keyasint,omitzero"`
-		// Restored is the history from a later export of the item, from Format7 on.
+		// Restored is the history from a later export of the item.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 		// SpaceChanged says that the post was moved, and that nothing else has changed. See [MovePost].
 		SpaceChanged bool `cbor:"200,keyasint,omitempty"`
@@ -73,7 +73,7 @@ type (
 		TagsChanged bool `cbor:"230,keyasint,omitempty"`
 		// CategoryChanged says that the post was moved within its space, and that nothing else has changed.
 		CategoryChanged bool `cbor:"231,keyasint,omitempty"`
-		// AddedTags are the tags that a moderator has added with this change, from Format9 on.
+		// AddedTags are the tags that a moderator has added with this change.
 		AddedTags Tags `cbor:"700,keyasint,omitempty"`
 		// OriginalErased says that a moderator has erased the earlier revisions, and that nothing else has changed.
 		OriginalErased bool `cbor:"1256,keyasint,omitempty"`
@@ -83,7 +83,7 @@ type (
 	// PostDeleted records the deletion of a post.
 	PostDeleted struct {
 		Post Post `cbor:"1,keyasint"`
-		// Merged says that the post's comments stay, in the thread that it was merged into. It is set from Format7 on.
+		// Merged says that the post's comments stay, in the thread that it was merged into.
 		Merged bool `cbor:"2,keyasint,omitempty"`
 		// Disowned says that the thread stays, and that a [PostEdited] for the post's stand-in author follows.
 		Disowned bool `cbor:"1210,keyasint,omitempty"`
@@ -104,7 +104,7 @@ type (
 	CommentCreated struct {
 		Comment Comment `cbor:"1,keyasint"`
 		By      ID      `cbor:"2,keyasint,omitzero"`
-		// Email describes the author's address, from Format6 on.
+		// Email describes the author's address.
 		Email AuthorEmail `cbor:"8,keyasint,omitzero"`
 		// OnTopicLink is as in [Signals].
 		OnTopicLink bool     `cbor:"290,keyasint,omitempty"`
@@ -113,7 +113,7 @@ type (
 		Attributions QuoteSet `cbor:"491,keyasint,omitempty"`
 		// Topic is as in [CreateComment].
 		Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
-		// Epoch is the epoch of the event log when the comment was created. It is zero before Format6.
+		// Epoch is the epoch of the event log when the comment was created. It is zero in events from before format 6.
 		Epoch uint64 `cbor:"3,keyasint,omitempty"`
 		// Restored is the history of content from an export.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
@@ -123,7 +123,7 @@ type (
 		Comment Comment  `cbor:"1,keyasint"`
 		Removal *Removal `cbor:"2,keyasint,omitempty"`
 		By      ID       `cbor:"3,keyasint,omitzero"`
-		// Email describes the author's address, from Format6 on.
+		// Email describes the author's address.
 		Email AuthorEmail `cbor:"9,keyasint,omitzero"`
 		// OnTopicLink is as in [Signals].
 		OnTopicLink bool     `cbor:"290,keyasint,omitempty"`
@@ -132,7 +132,7 @@ type (
 		Attributions QuoteSet `cbor:"491,keyasint,omitempty"`
 		// Topic is as in [CreateComment].
 		Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
-		// Restored is the history from a later export of the item, from Format7 on.
+		// Restored is the history from a later export of the item.
 		Restored *Restored `cbor:"43,keyasint,omitempty"`
 		// OriginalErased is as in [PostEdited].
 		OriginalErased bool `cbor:"1256,keyasint,omitempty"`
@@ -160,8 +160,8 @@ type (
 // Events of the moderation, tickets and control services.
 type (
 	// Moderated carries a decision to the service that owns the item. If Removal is set, the decision is a moderator's
-	// removal whose ticket does not exist yet. From Format6 on, the decision's Rules may be limited to the findings,
-	// without versions, digests and costs.
+	// removal whose ticket does not exist yet. The decision's Rules may be limited to the findings, without versions,
+	// digests and costs.
 	Moderated struct {
 		Decision Decision `cbor:"1,keyasint"`
 		Removal  *Removal `cbor:"2,keyasint,omitempty"`
@@ -171,17 +171,16 @@ type (
 		Text *OutsideText `cbor:"4,keyasint,omitempty"`
 		// Recall is the recall that made the decision or, with Undone, whose undo restored it.
 		Recall ID `cbor:"10,keyasint,omitzero"`
-		// BulkAction is the same for a bulk action, from Format7 on.
+		// BulkAction is the same for a bulk action.
 		BulkAction ID `cbor:"11,keyasint,omitzero"`
 		// First guarantees that no Moderated event about the item came before this one, not even in a lost part of the log.
 		First bool `cbor:"5,keyasint,omitempty"`
-		// Imported marks a decision from an export, from Format7 on. It only opens or closes the item's ticket.
+		// Imported marks a decision from an export. It only opens or closes the item's ticket.
 		Imported bool `cbor:"190,keyasint,omitempty"`
 		// Retains lists the earlier revisions of reported content from which an edit has taken nothing out. Only the
-		// edit's first decision has it, from [Format9] on.
+		// edit's first decision has it.
 		Retains []uint32 `cbor:"640,keyasint,omitempty"`
-		// Messages are what rules tell the author now that the revision is published, from [Format9] on. No other event
-		// repeats them.
+		// Messages are what rules tell the author now that the revision is published. No other event repeats them.
 		Messages []string `cbor:"710,keyasint,omitempty"`
 		// Context is for the ticket that a first decision about external content opens. No other consumer reads it.
 		Context *Conversation `cbor:"740,keyasint,omitempty"`
@@ -191,19 +190,19 @@ type (
 		Kind    ItemKind `cbor:"1,keyasint"`
 		Subject ID       `cbor:"2,keyasint"`
 		Author  ID       `cbor:"3,keyasint"`
-		// Rev is the revision of external content whose retention period has expired. From Format6 on, a deleted post
-		// or comment has its last revision here, and also Post and Space.
+		// Rev is the revision of external content whose retention period has expired. A deleted post or comment has its
+		// last revision here, and also Post and Space.
 		Rev   uint32 `cbor:"4,keyasint,omitempty"`
 		Post  ID     `cbor:"9,keyasint,omitzero"`
 		Space string `cbor:"10,keyasint,omitempty"`
 		// ImportUndone says that the item was deleted by undoing its import.
 		ImportUndone bool `cbor:"45,keyasint,omitempty"`
-		// AccountDeleted says, from [Format7] on, that the item still exists, but that its newest revision can never be
-		// published. Without a Subject, the event is about all of the author's rejected content.
+		// AccountDeleted says that the item still exists, but that its newest revision can never be published. Without
+		// a Subject, the event is about all of the author's rejected content.
 		AccountDeleted bool `cbor:"60,keyasint,omitempty"`
 		EarlierShown   bool `cbor:"61,keyasint,omitempty"` // readers still see an earlier revision
 		Decided        ID   `cbor:"62,keyasint,omitzero"`  // a ticket whose approval had no effect for that reason
-		// Imported says that the deletion comes from an export, from Format7 on.
+		// Imported says that the deletion comes from an export.
 		Imported bool `cbor:"190,keyasint,omitempty"`
 		// HadReasons says that decisions about the post or comment had reasons. They can quote it, so consumers remove
 		// their copies.

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// Restored is the history of a post or comment that comes from an export. It needs [Format6].
+// Restored is the history of a post or comment that comes from an export.
 type Restored struct {
 	Rev         uint32    `cbor:"1,keyasint"`
 	Reason      string    `cbor:"2,keyasint,omitempty"`
@@ -18,11 +18,10 @@ type Restored struct {
 	ShownRev   uint32 `cbor:"6,keyasint,omitempty"`
 	ShownTitle string `cbor:"7,keyasint,omitempty"`
 	ShownText  string `cbor:"8,keyasint,omitempty"`
-	// Decisions are ordered by revision. Rev, Status, Reason, Rules, By and At are set, and from [Format7] on also
-	// Editor, Policy, Basis, Sanction and the Ticket of a ban's removal. [Format8] adds StoredCode.
+	// Decisions are ordered by revision. Rev, Status, Reason, StoredCode, Rules, By, At, Editor, Policy, Basis,
+	// Sanction and the Ticket of a ban's removal are set.
 	Decisions []Decision `cbor:"9,keyasint,omitempty"`
 
-	// The remaining fields need [Format7].
 	Amendment    *Amendment `cbor:"10,keyasint,omitempty"`
 	ShownAmended bool       `cbor:"11,keyasint,omitempty"`
 	Mentions     *Mentions  `cbor:"14,keyasint,omitempty"`  // only its Handles, so nobody is notified
@@ -103,18 +102,10 @@ type ExportSource interface {
 	AwaitCurrent(ctx context.Context) error
 }
 
-// DeleteSpace closes a space at once, and starts erasing its data. It needs [Format6] and a server operator. A space
-// that was never exported is Conflict.
+// DeleteSpace closes a space at once, and starts erasing its data. It needs a server operator. A space that was never
+// exported is Conflict.
 type DeleteSpace struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	Slug string    `cbor:"3,keyasint"`
-}
-
-// SpaceDeletionService deletes spaces.
-type SpaceDeletionService interface {
-	// MarkExported sets a space's ExportedAt. It needs [Format6].
-	MarkExported(ctx context.Context, slug string, at time.Time) error
-	// DeleteSpace returns when the space is closed. Its slug is refused until its data is erased.
-	DeleteSpace(ctx context.Context, c DeleteSpace) error
 }

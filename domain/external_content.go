@@ -27,11 +27,11 @@ type OutsideText struct {
 	// for moderators.
 	ParentKey  string `cbor:"8,keyasint,omitempty"`
 	ParentText string `cbor:"9,keyasint,omitempty"`
-	// WriterURL is the author's website, from [Format7] on. Rules read it as the last line of the text.
+	// WriterURL is the author's website. Rules read it as the last line of the text.
 	WriterURL string `cbor:"210,keyasint,omitempty"`
-	// Images need [Format7]. Text may be empty if there are any.
+	// Text may be empty if there are any.
 	Images *Images `cbor:"220,keyasint,omitempty"`
-	// Type and Event are those of the [Item]. They need [Format9], as does a Title without text or images.
+	// Type and Event are those of the [Item].
 	Type  string `cbor:"740,keyasint,omitempty"`
 	Event bool   `cbor:"741,keyasint,omitempty"`
 }
@@ -49,23 +49,23 @@ type JudgeText struct {
 	Roles  Roles       `cbor:"8,keyasint,omitempty"` // the author's roles in the external system
 	// Signals holds the attributes and the author's handle, if the caller passed any.
 	Signals *Signals `cbor:"14,keyasint,omitempty"`
-	// CreatedAt is when the revision was written, from [Format7] on. Zero or a future time means on arrival.
+	// CreatedAt is when the revision was written. Zero or a future time means on arrival.
 	CreatedAt time.Time `cbor:"210,keyasint,omitzero"`
 	// Trial is set while the space is in a trial.
 	Trial TrialEntry `cbor:"211,keyasint,omitzero"`
 	// Anonymous marks a stateless check whose author is a placeholder. The server keeps no counts and no rule state for
-	// it, so unrelated texts cannot trip a rate limit together. It needs [Format7].
+	// it, so unrelated texts cannot trip a rate limit together.
 	Anonymous bool `cbor:"30,keyasint,omitempty"`
-	// NewUntilEstablished replaces Since where the protocol has no account age: the account counts as just created until
-	// it has [EstablishedAfter] approved items. It needs [Format7].
+	// NewUntilEstablished replaces Since where the protocol has no account age: the account counts as just created
+	// until it has [EstablishedAfter] approved items.
 	NewUntilEstablished bool `cbor:"31,keyasint,omitempty"`
-	// Chat is set for an event of a federated chat. It needs [Format8].
+	// Chat is set for an event of a federated chat.
 	Chat *ChatEvent `cbor:"460,keyasint,omitempty"`
 	// Source is the HTML from which Text.Text was extracted, and BodySize is the number of bytes before the hidden text
-	// and link targets in Text.Text. Both are zero for plain text, and need [Format9].
+	// and link targets in Text.Text. Both are zero for plain text.
 	Source   string `cbor:"700,keyasint,omitempty"`
 	BodySize uint32 `cbor:"701,keyasint,omitempty"`
-	// Context is stored only if the decision opens a ticket. It needs [Format9].
+	// Context is stored only if the decision opens a ticket.
 	Context *Conversation `cbor:"740,keyasint,omitempty"`
 }
 

@@ -7,7 +7,6 @@ import (
 )
 
 // An Erasure selects external content to erase: one item, or everything about an author. It holds only hashed IDs.
-// Erasures exist from [Format6] on.
 type Erasure struct {
 	Space  string `cbor:"1,keyasint"`
 	Author ID     `cbor:"2,keyasint"`
@@ -35,7 +34,7 @@ func externalItemID(space, key string, author ID) ID {
 	return NewID(author.Slot(), time.Time{}, Hash64([]byte(space), []byte(key)))
 }
 
-// ScopedItemID returns the ID under which an author's external item is stored from [Format6] on.
+// ScopedItemID returns the ID under which an author's external item is stored.
 func ScopedItemID(item, author ID) ID {
 	return NewID(item.Slot(), time.Time{}, Hash64(item[:], author[:]))
 }

@@ -41,7 +41,7 @@ type ExternalHistory struct {
 }
 
 // ExternalContentService reads and erases external content by the caller's own IDs, which are the Space, Writer and Key
-// of an [OutsideText]. It requires [Format6].
+// of an [OutsideText].
 type ExternalContentService interface {
 	// ExternalItem returns a revision, or the newest one if rev is nil. A deleted item is NotFound.
 	ExternalItem(ctx context.Context, ids OutsideText, rev *uint32) (ExternalItem, error)

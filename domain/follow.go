@@ -9,14 +9,14 @@ import (
 // MaxFollows is how many threads and spaces one user can follow.
 const MaxFollows = 1_000
 
-// EvFollowsChanged is an event of the users service, from Format6 on.
+// EvFollowsChanged is an event of the users service.
 const EvFollowsChanged EventType = 120
 
 // Follow is a user's subscription to the comments of a thread, or to all posts and comments of a space.
 type Follow struct {
 	Post  ID        `cbor:"1,keyasint"`
 	Since time.Time `cbor:"2,keyasint"`
-	Space string    `cbor:"3,keyasint,omitempty"` // the slug, if Post is a [SpaceFollowID]; from Format7 on
+	Space string    `cbor:"3,keyasint,omitempty"` // the slug, if Post is a [SpaceFollowID]
 }
 
 // spaceFollowPrefix starts every [SpaceFollowID], and no post's ID.
@@ -46,7 +46,7 @@ type ChangeFollows struct {
 	User     ID     `cbor:"2,keyasint"`
 	Follow   ID     `cbor:"3,keyasint,omitzero"`
 	Unfollow []ID   `cbor:"4,keyasint,omitempty"`
-	Space    string `cbor:"5,keyasint,omitempty"` // the slug, if Follow is a [SpaceFollowID]; from Format7 on
+	Space    string `cbor:"5,keyasint,omitempty"` // the slug, if Follow is a [SpaceFollowID]
 }
 
 // FollowsChanged reports a change to the threads that a user follows.

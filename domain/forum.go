@@ -195,4 +195,10 @@ type ForumQuery interface {
 	HasOnlyPages(space SpaceAccess) bool
 	// ReadMarkers lists all of a user's read markers.
 	ReadMarkers(ctx context.Context, user ID) ([]ThreadRead, error)
+
+	// CountTopics counts the topics that the readers of a space see, and the published comments in them.
+	CountTopics(space string) (topics, comments uint64)
+
+	// Sitemap returns the posts ordered by ID. It reads only the posts in the part's slots.
+	Sitemap(ctx context.Context, r SitemapRequest) ([]SitemapEntry, error)
 }

@@ -68,7 +68,7 @@ type ConfirmGuestEmail struct {
 	ID   ID `cbor:"3,keyasint"`
 }
 
-// GuestEmailService stores guests' addresses. It needs [Format10].
+// GuestEmailService stores guests' addresses.
 type GuestEmailService interface {
 	// GuestEmail returns the zero value if the user has no address, or it has expired.
 	GuestEmail(ctx context.Context, user ID) (GuestEmail, error)

@@ -92,15 +92,22 @@ type SetHandle struct {
 	Handle string `cbor:"3,keyasint"`
 }
 
-// ProfileService changes handles, mute lists and bookmarks. Its methods need [Format6].
+// ProfileService changes handles, mute lists and bookmarks.
 type ProfileService interface {
 	// SetHandle returns Invalid if the handle is malformed or taken, and Limited after [MaxHandleChanges] recent
 	// changes. The caller checks for reserved handles.
 	SetHandle(ctx context.Context, c SetHandle) (User, Position, error)
 	// SetMute is idempotent. It returns Conflict if the user has already muted [MaxMutes] accounts.
 	SetMute(ctx context.Context, c SetMute) (Position, error)
-	// SetBookmark is idempotent, and needs [Format8]. It returns Conflict if the user has [MaxBookmarks] already.
+	// SetBookmark is idempotent. It returns Conflict if the user has [MaxBookmarks] already.
 	SetBookmark(ctx context.Context, c SetBookmark) (Position, error)
+
+	// SetBio changes a bio. The caller runs the rules on the text.
+	SetBio(ctx context.Context, c SetBio) (User, Position, error)
+
+	// ChangePicture returns Conflict for a decision about an upload that is not pending. The caller stores the upload
+	// and runs the rules on it.
+	ChangePicture(ctx context.Context, c ChangePicture) (PictureChange, Position, error)
 }
 
 // Activity is the published content of an author in some spaces.

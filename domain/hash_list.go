@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-// Limits of hash lists, which need [Format7]. Their number, versions and descriptions are limited like named lists.
+// Limits of hash lists. Their number, versions and descriptions are limited like named lists.
 const (
 	MaxSpaceHashes  = 2_000_000 // in all lists of a space
 	MaxServerHashes = 5_000_000 // in all server-wide lists

@@ -1,7 +1,6 @@
 package domain
 
 import (
-	"context"
 	"path"
 	"slices"
 	"strings"
@@ -65,7 +64,7 @@ func (o *RuleOutcome) holdCause() HoldCause {
 	return HoldCause(ruleCausePrefix + plugin)
 }
 
-// HoldCause returns the cause of a held ticket, and "" for other kinds. For a ticket from before [Format10], the cause
+// HoldCause returns the cause of a held ticket, and "" for other kinds. For a ticket from before format 10, the cause
 // follows from the reason, which identifies no rule.
 func (t *Ticket) HoldCause() HoldCause {
 	switch {
@@ -81,11 +80,4 @@ func (t *Ticket) HoldCause() HoldCause {
 		return HeldOtherwise
 	}
 	return (&Decision{Status: Held, Reason: t.Text}).HoldCause()
-}
-
-// HoldCauseQuery counts this node's open tickets by cause.
-type HoldCauseQuery interface {
-	// CountHoldCauses counts the open held tickets of some spaces, or of all if spaces is nil. It reads at most limit
-	// tickets. If there are more, partial is true, and the counts are lower bounds.
-	CountHoldCauses(ctx context.Context, spaces []string, limit int) (counts map[HoldCause]int, partial bool, err error)
 }

@@ -7,7 +7,7 @@ import (
 	"math/bits"
 )
 
-// Limits of images. Images need [Format7].
+// Limits of images.
 const (
 	MaxImages      = 4          // for one post, comment or Moderation API item
 	MaxImageBytes  = 10 << 20   // of a file
@@ -75,7 +75,7 @@ type Image struct {
 	Format   string `cbor:"11,keyasint,omitempty"` // jpeg, png, gif or webp
 	Animated bool   `cbor:"12,keyasint,omitempty"` // only the first frame was hashed
 
-	// These are the size of the copy that the server serves. They are zero for an upload from before [Format8].
+	// These are the size of the copy that the server serves. They are zero for an upload from before format 8.
 	CopyWidth  uint32 `cbor:"140,keyasint,omitempty"`
 	CopyHeight uint32 `cbor:"141,keyasint,omitempty"`
 
@@ -83,8 +83,7 @@ type Image struct {
 	Matches []ImageMatch `cbor:"13,keyasint,omitempty"`
 }
 
-// Images are the images of one revision, in the author's order. The type is used by pointer, so that the structs that
-// contain it stay comparable. A value is never modified after it was stored.
+// Images are the images of one revision, in the author's order. A value is never modified after it was stored.
 type Images struct {
 	List []Image `cbor:"1,keyasint,omitempty"`
 }

@@ -2,6 +2,7 @@ package domain
 
 import (
 	"context"
+	"io"
 	"time"
 )
 
@@ -71,7 +72,7 @@ type ImageUpload struct {
 const (
 	UnattachedImageLife = 24 * time.Hour // after which an upload that belongs to nothing is deleted
 	DailyImageUploads   = 100            // for each owner
-	DailyImageBytes     = 100 << 20      // of an owner's stored files, from [Format8] on
+	DailyImageBytes     = 100 << 20      // of an owner's stored files
 	// MaxUnpublishedImageBytes limits the stored files of an owner's unattached, held and rejected uploads.
 	MaxUnpublishedImageBytes = 50 << 20
 )
@@ -87,7 +88,7 @@ type SaveImage struct {
 	// Import exempts the upload from the owner's limits.
 	Import bool `cbor:"7,keyasint,omitempty"`
 	// Deduplicate commits only the first upload with the command's ID, whose [StoredReply] has the upload's ID as its
-	// note. Otherwise the command's ID is ignored. It needs Format10.
+	// note. Otherwise the command's ID is ignored.
 	Deduplicate bool `cbor:"-"`
 }
 
@@ -124,4 +125,7 @@ type ImageService interface {
 	ImageUpload(ctx context.Context, id ID) (ImageUpload, error)
 	// ReadImage returns the data of one of an upload's files.
 	ReadImage(ctx context.Context, upload *ImageUpload, size ImageSize) ([]byte, error)
+
+	// LocalImage returns nil if the file is elsewhere. The reader verifies nothing, and need not be closed.
+	LocalImage(upload *ImageUpload, size ImageSize) io.ReaderAt
 }

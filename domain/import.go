@@ -50,8 +50,8 @@ func (c *ImportCounts) Add(other ImportCounts) {
 	c.Comments += other.Comments
 }
 
-// Import is the record of one import, from [Format6] on. The users, posts and comments services mark what the import
-// creates with its ID, in the same transaction, so that an undo finds exactly those records.
+// Import is the record of one import. The users, posts and comments services mark what the import creates with its ID,
+// in the same transaction, so that an undo finds exactly those records.
 type Import struct {
 	ID        ID          `cbor:"1,keyasint" json:"id"`
 	State     ImportState `cbor:"2,keyasint" json:"state"`
@@ -164,8 +164,7 @@ type ImportUndoPlan struct {
 // ImportUndoer deletes what an import created.
 type ImportUndoer interface {
 	PlanUndo(ctx context.Context, id ID) (ImportUndoPlan, error)
-	// Remaining counts the records that the import created and no undo has deleted. Before [Format7], it leaves out
-	// accounts that have been claimed.
+	// Remaining counts the records that the import created and no undo has deleted.
 	Remaining(ctx context.Context, id ID) (ImportCounts, error)
 	// Undo is idempotent, and safe to interrupt. It calls progress with what it has deleted since the last call, and
 	// stops if that returns an error.

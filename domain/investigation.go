@@ -32,17 +32,18 @@ type Investigation struct {
 	// Image replaces When. A bulk action with an image also adds it to the space's [BlockList] or, with AllSpaces, to
 	// the [ServerBlockList].
 	Image *ImageSearch `cbor:"260,keyasint,omitempty" json:"-"`
-	// Words is a search query that the content must match too. Before [Format8], the words are conditions in When.
+	// Words is a search query that the content must match too. An action from before format 8 has its words as
+	// conditions in When.
 	Words string `cbor:"240,keyasint,omitempty" json:"words,omitempty"`
 
-	// Only and Except select among the matches by [InvestigationMatch.Decision], from [Format8] on.
+	// Only and Except select among the matches by [InvestigationMatch.Decision].
 	Only   []ID `cbor:"241,keyasint,omitempty" json:"only,omitempty"`
 	Except []ID `cbor:"242,keyasint,omitempty" json:"except,omitempty"`
 	// The service resolves Except to its items and authors, so that an edit or a deletion cannot end their protection.
 	SparedItems   []ID `cbor:"243,keyasint,omitempty" json:"-"`
 	SparedAuthors []ID `cbor:"244,keyasint,omitempty" json:"-"`
 
-	// ExceptPages leaves out the posts that stand for pages of other sites. A bulk action needs [Format11] to store it.
+	// ExceptPages leaves out the posts that stand for pages of other sites.
 	ExceptPages bool `cbor:"245,keyasint,omitempty" json:"-"`
 }
 
@@ -201,7 +202,7 @@ type BulkAction struct {
 	Policy          PolicyRef `cbor:"5,keyasint,omitzero" json:"policy,omitzero"`
 	Reason          string    `cbor:"6,keyasint,omitempty" json:"reason,omitempty"` // for the authors
 	// BanAuthors also bans the authors of a removal's matches, except staff and Search.SparedAuthors. Accounts are
-	// banned from the action's space or, if that is the default space, from the server. It needs [Format8].
+	// banned from the action's space or, if that is the default space, from the server.
 	BanAuthors bool `cbor:"14,keyasint,omitempty" json:"banAuthors,omitzero"`
 
 	State    RecallState `cbor:"7,keyasint" json:"state"`              // the phases are those of a recall
@@ -263,13 +264,13 @@ type UndoBulkAction struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
 	ID   ID        `cbor:"3,keyasint"`
-	// Spaces lists the spaces that the caller moderates, and is nil for a moderator of the server. From [Format8] on,
-	// content that has moved to any other space is skipped.
+	// Spaces lists the spaces that the caller moderates, and is nil for a moderator of the server. Content that has
+	// moved to any other space is skipped.
 	Spaces *[]string `cbor:"4,keyasint,omitempty"`
 }
 
-// InvestigationService searches stored content and acts on the results. It needs [Format7]. The commands check
-// [BulkAction.Authorize]; for the queries, the caller checks permissions.
+// InvestigationService searches stored content and acts on the results. The commands check [BulkAction.Authorize]; for
+// the queries, the caller checks permissions.
 type InvestigationService interface {
 	// Investigate returns Invalid if the plugin rejects the conditions, Limited if too many searches are running, and
 	// Conflict if the search was canceled.

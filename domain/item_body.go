@@ -19,13 +19,13 @@ func (it *Item) SetBody(body, source string) {
 	}
 }
 
-// ForgetBody removes what [Item.SetBody] has recorded, which a cluster before [Format9] does not store.
+// ForgetBody removes what [Item.SetBody] has recorded.
 func (it *Item) ForgetBody() {
 	it.Appended = 0
 	it.Source = ""
 }
 
-// BodyRecorded reports whether [Item.SetBody] was called. It is false for evidence from before [Format9], which has
+// BodyRecorded reports whether [Item.SetBody] was called. It is false for evidence from before format 9, which has
 // neither the source nor the author's labels.
 func (it *Item) BodyRecorded() bool { return it.Appended != 0 }
 

@@ -56,7 +56,7 @@ func (o *RuleOutcome) ExemptsFrom(other *RuleOutcome) bool {
 // EvLearningChanged is the type of [LearningChanged].
 const EvLearningChanged EventType = 480
 
-// LearningChanged tells a space's operators about a model, in a ticket. It needs [Format8].
+// LearningChanged tells a space's operators about a model, in a ticket.
 type LearningChanged struct {
 	LearningKey `cbor:"1,keyasint"`
 	Text        string `cbor:"2,keyasint,omitempty"` // empty closes the ticket

@@ -77,7 +77,7 @@ type LearningResult struct {
 	Moderators []ModeratorLabels `cbor:"10,keyasint,omitempty" json:"moderators,omitempty"`
 
 	// Fewer and More are the next settings that would hold less and more content. Each is nil if there is none whose
-	// candidate could be activated. They need [Format9].
+	// candidate could be activated.
 	Fewer *LearningAlternative `cbor:"11,keyasint,omitempty" json:"fewer,omitempty"`
 	More  *LearningAlternative `cbor:"12,keyasint,omitempty" json:"more,omitempty"`
 }
@@ -174,8 +174,8 @@ type Lesson struct {
 	Searched uint64 `json:"searched,omitzero"`
 }
 
-// LearningService trains one model per space and policy on moderators' decisions. It needs [Format8]. An unknown policy
-// is NotFound. The commands check their principal, and the caller checks that readers moderate the space.
+// LearningService trains one model per space and policy on moderators' decisions. An unknown policy is NotFound. The
+// commands check their principal, and the caller checks that readers moderate the space.
 type LearningService interface {
 	// LearningOverview returns a state for each policy of a space, without example items and counts of reviews.
 	LearningOverview(ctx context.Context, space string) ([]Learning, error)
@@ -200,4 +200,7 @@ type LearningService interface {
 	// PastMatches returns up to [MaxInvestigationItems] published items that were answered with yes, or that are
 	// unreviewed and would be held by the latest candidate.
 	PastMatches(ctx context.Context, k LearningKey) ([]ID, error)
+
+	// WouldHold scores a text with a policy's latest candidate.
+	WouldHold(ctx context.Context, k LearningKey, text string) (bool, error)
 }

@@ -11,7 +11,7 @@ import (
 	"unicode/utf8"
 )
 
-// Limits of legal notices, which exist from [Format8] on. Lengths are in characters.
+// Limits of legal notices. Lengths are in characters.
 const (
 	MaxNoticeURLs        = 10
 	MaxNoticeURL         = 2_000
@@ -50,7 +50,7 @@ type NoticeDetails struct {
 	Email       string       `cbor:"4,keyasint,omitempty"`
 	Objection   string       `cbor:"5,keyasint,omitempty"` // the reason for a second review
 	Replies     []LegalReply `cbor:"6,keyasint,omitempty"`
-	// Shared says that the sender shows Name and Email to all staff who read the notice. It needs [Format10].
+	// Shared says that the sender shows Name and Email to all staff who read the notice.
 	Shared bool `cbor:"7,keyasint,omitempty"`
 }
 
@@ -59,7 +59,7 @@ type LegalReply struct {
 	At         time.Time `cbor:"1,keyasint" json:"at"`
 	Text       string    `cbor:"2,keyasint" json:"text"`
 	FromSender bool      `cbor:"3,keyasint,omitempty" json:"fromSender,omitzero"`
-	// SenderHidden marks a message by an operator who did not know the sender, from [Format9] on.
+	// SenderHidden marks a message by an operator who did not know the sender.
 	SenderHidden bool `cbor:"560,keyasint,omitempty" json:"-"`
 }
 
@@ -95,7 +95,7 @@ type LegalNotice struct {
 	ObjectedAt     time.Time    `cbor:"18,keyasint,omitzero"`
 	FirstOutcome   LegalOutcome `cbor:"19,keyasint,omitempty"`
 	FirstDecidedAt time.Time    `cbor:"20,keyasint,omitzero"`
-	// ReviewResult is the row of the totals that counts the second review, from [Format9] on.
+	// ReviewResult is the row of the totals that counts the second review.
 	ReviewResult string `cbor:"41,keyasint,omitempty"`
 
 	// MovedTo is the notice that replaced this one, when a moderator attached it to other content.
@@ -207,8 +207,7 @@ func signNotice(cluster []byte, purpose string, reference ID) []byte {
 	return slices.Concat(reference[:], mac.Sum(nil)[:appealMAC])
 }
 
-// NoticeTickets lists the tickets with legal notices about content that a step would publish again. Structs that must
-// stay comparable hold it by pointer.
+// NoticeTickets lists the tickets with legal notices about content that a step would publish again.
 type NoticeTickets []ID
 
 // A NoticeTarget is the content that a notice is about. A profile has only an Author.
@@ -266,11 +265,11 @@ type ChangeNotice struct {
 	Target    NoticeTarget `cbor:"6,keyasint,omitzero"`
 	MovedTo   ID           `cbor:"7,keyasint,omitzero"`
 	Version   uint32       `cbor:"8,keyasint,omitempty"`
-	// SenderHidden is stored with a reply, from [Format9] on.
+	// SenderHidden is stored with a reply.
 	SenderHidden bool `cbor:"560,keyasint,omitempty"`
 }
 
-// LegalNoticeService stores notices, and answers each when its ticket closes. Its commands need [Format8].
+// LegalNoticeService stores notices, and answers each when its ticket closes.
 type LegalNoticeService interface {
 	RegisterNotice(ctx context.Context, c RegisterNotice) (RegisterNotice, error)
 	FileNotice(ctx context.Context, c FileNotice) (TicketChange, error)
@@ -287,7 +286,7 @@ type LegalNoticeService interface {
 // EvNoticeDecided is emitted by tickets, and forwarded to webhooks by moderation.
 const EvNoticeDecided EventType = 501
 
-// HookNoticeDecided says that the outcome of a legal notice has changed, from Format8 on.
+// HookNoticeDecided says that the outcome of a legal notice has changed.
 const HookNoticeDecided = "notice.decided"
 
 // NoticeResult is what a webhook learns about a notice. An empty Outcome means that the decision was undone.

@@ -5,13 +5,13 @@ import (
 	"time"
 )
 
-// A Like is one user's like of a post or comment. Likes need [Format6].
+// A Like is one user's like of a post or comment.
 type Like struct {
 	Post ID        `cbor:"1,keyasint"`
 	Item ID        `cbor:"2,keyasint"` // a comment on Post, or Post itself
 	User ID        `cbor:"3,keyasint"`
 	At   time.Time `cbor:"4,keyasint,omitzero"`
-	// Notifies is set by the comments service from [Format8] on, except in imports. Older likes stay anonymous.
+	// Notifies is set by the comments service, except in imports. Older likes stay anonymous.
 	Notifies bool `cbor:"490,keyasint,omitempty"`
 }
 
@@ -38,7 +38,7 @@ type LikeResult struct {
 	Position Position `cbor:"3,keyasint"`
 }
 
-// The comments service emits these events, from [Format6] on.
+// The comments service emits these events.
 const (
 	EvLikeChanged   EventType = 111
 	EvLikesReset    EventType = 112

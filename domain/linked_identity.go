@@ -14,8 +14,8 @@ const MaxLinkedIdentities = 10
 // a group could keep its role by signing in with a passkey or a password. No browser session lasts longer.
 const MappedRoleLife = SessionAbsolute
 
-// LinkedIdentity is an account at an identity provider that can sign in to a user's account, from [Format6] on. Issuer
-// and Subject identify it. The other fields are updated at each sign-in.
+// LinkedIdentity is an account at an identity provider that can sign in to a user's account. Issuer and Subject
+// identify it. The other fields are updated at each sign-in.
 type LinkedIdentity struct {
 	Issuer   string    `cbor:"1,keyasint"`
 	Subject  string    `cbor:"2,keyasint"`
@@ -105,9 +105,4 @@ type MapMemberships struct {
 	User     ID               `cbor:"2,keyasint"`
 	Provider string           `cbor:"3,keyasint"`
 	Roles    map[string]Roles `cbor:"4,keyasint,omitempty"` // by slug
-}
-
-// MembershipMapper applies the groups of an identity provider to spaces.
-type MembershipMapper interface {
-	MapMemberships(ctx context.Context, c MapMemberships) error
 }

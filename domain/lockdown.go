@@ -60,37 +60,10 @@ func (c *ChangeSite) Permitted() bool {
 
 // Format returns the cluster format that the change needs.
 func (c *ChangeSite) Format() int {
-	if c.DeleteUnreviewedSpam != nil || (c.Embed != nil && c.Embed.Format() == Format12) {
+	if c.DeleteUnreviewedSpam != nil || (c.Embed != nil && c.Embed.Listed) {
 		return Format12
 	}
-	if c.Category.needsFormat11() || c.ImagesDecided != nil {
-		return Format11
-	}
-	if c.SpamRetentionDays != nil {
-		return Format10
-	}
-	if c.AllowedText != nil || c.Helpline != nil || c.Private != nil || c.Category != nil {
-		return Format9
-	}
-	if c.Perspective != (PerspectiveChange{}) {
-		return Format9
-	}
-	if c.SignUps != (SignUpChange{}) || c.Publish != nil {
-		return Format8
-	}
-	if c.Purpose != nil || c.StaffThreads != nil || c.ImageUploads != nil {
-		return Format7
-	}
-	if c.Branding != nil || c.Description != nil || c.Embed != nil || c.Quality != nil || c.StaffSecondFactor != nil {
-		return Format6
-	}
-	if c.Lockdown != nil || c.RaidDetection != nil || c.TrustedDomains != nil || c.Queue != nil {
-		return Format6
-	}
-	if c.OIDC != nil || (c.AutoLockDays != nil && *c.AutoLockDays != 0) {
-		return Format6
-	}
-	return SiteFormat
+	return FloorFormat
 }
 
 // applyRaidSettings applies the fields about raid detection and lockdown, and drops lockdowns that have ended.

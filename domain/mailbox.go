@@ -6,7 +6,7 @@ import "strings"
 // be used for sign-in or delivery.
 //
 // Hashes of the result are stored. A new rule therefore needs a new format of the read model, and links must still be
-// looked up under the earlier form, as with [Format8Mailbox].
+// looked up under the earlier form, as with [SimpleMailbox].
 func Mailbox(address string) string {
 	local, host := splitMailbox(address)
 	if local == "" && host == "" {
@@ -33,8 +33,8 @@ func Mailbox(address string) string {
 	return local + "@" + host
 }
 
-// Format8Mailbox is [Mailbox] with only the rules under which [Format8] hashes links: suffixes, and Gmail's aliases.
-func Format8Mailbox(address string) string {
+// SimpleMailbox is [Mailbox] with only the rules for suffixes and Gmail's aliases. Stored hashes depend on it.
+func SimpleMailbox(address string) string {
 	local, host := splitMailbox(address)
 	if local == "" && host == "" {
 		return ""
@@ -42,7 +42,7 @@ func Format8Mailbox(address string) string {
 	return local + "@" + host
 }
 
-// splitMailbox returns the two parts of [Format8Mailbox]. Both are empty if the address is not a real one.
+// splitMailbox returns the two parts of [SimpleMailbox]. Both are empty if the address is not a real one.
 func splitMailbox(address string) (local, host string) {
 	address = strings.ToLower(strings.TrimSpace(address))
 	at := strings.LastIndexByte(address, '@')

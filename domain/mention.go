@@ -24,10 +24,10 @@ type HandleBinding struct {
 	User   ID     `cbor:"2,keyasint,omitzero"` // zero: nobody on this server
 }
 
-// Mentions is an immutable list. Structs refer to it by pointer, so that they stay comparable. Nil is the empty list.
+// Mentions is an immutable list. Nil is the empty list.
 type Mentions struct {
 	List []Mention `cbor:"1,keyasint"` // the people who are notified
-	// Handles are stored from Format7 on, and notify nobody. They include quoted handles. An import may set them.
+	// Handles notify nobody. They include quoted handles. An import may set them.
 	Handles []HandleBinding `cbor:"2,keyasint,omitempty"`
 }
 

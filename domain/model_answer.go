@@ -58,8 +58,7 @@ type ModelAnswer struct {
 	Rationale string `cbor:"8,keyasint,omitempty" json:"rationale,omitempty"`
 	Failure   string `cbor:"9,keyasint,omitempty" json:"failure,omitempty"`
 	Millis    uint32 `cbor:"10,keyasint,omitempty" json:"millis,omitzero"` // the call's duration
-	// Refused marks an unknown verdict about a text that the endpoint declined to process. It is stored from [Format7]
-	// on.
+	// Refused marks an unknown verdict about a text that the endpoint declined to process.
 	Refused bool `cbor:"11,keyasint,omitempty" json:"refused,omitzero"`
 	// CheckedImages counts the images to which the model applied all its categories, and UncheckedImages the content's
 	// other images. An answer with unchecked images lifts no hold other than [ReasonModelWait].

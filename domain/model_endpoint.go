@@ -85,7 +85,7 @@ type ModelSettings struct {
 	ModelTuning `cbor:"24,keyasint,omitzero"`
 }
 
-// ModelTuning holds the settings that need [Format7]. Their zero values are the defaults.
+// ModelTuning holds the optional settings of an endpoint. Their zero values are the defaults.
 type ModelTuning struct {
 	// KeepRefused treats a text that the endpoint refuses as a failure. Otherwise Hold also applies to such a text,
 	// unless it was sent because of a report.
@@ -311,8 +311,7 @@ type ReviewedSample struct {
 	Human    Status // Approved or Rejected
 }
 
-// ModelService manages external model endpoints. Callers check that the user is an operator. Changes are a Conflict
-// before [Format6].
+// ModelService manages external model endpoints. Callers check that the user is an operator.
 type ModelService interface {
 	// ModelEndpoints lists all endpoints by name, the local ones last. Content goes to the first enabled one whose
 	// conditions match.
@@ -327,4 +326,12 @@ type ModelService interface {
 	// ReviewedSamples returns up to limit recently reviewed revisions from the spaces that the settings cover, newest
 	// first. The limit is at most MaxReviewedSamples.
 	ReviewedSamples(ctx context.Context, s *ModelSettings, limit int) ([]ReviewedSample, error)
+
+	// CompleteChecks replaces each verdict that has a ModelCheck with the final one.
+	CompleteChecks(ctx context.Context, texts []JudgeText, verdicts []Verdict)
+	// LocalSettings returns nil unless this node has the model and it is enabled.
+	LocalSettings(ctx context.Context) (settings *ModelSettings, languages []string)
+	// ScoreLocally returns all labels of each text, or one of the values of [ModelAnswer.Failure].
+	ScoreLocally(ctx context.Context, settings *ModelSettings, language string,
+		texts []string) (all []RuleOutcome, failure string)
 }

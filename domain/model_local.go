@@ -1,6 +1,6 @@
 package domain
 
-// ModelFormatLocal is the format of the model that runs inside the server. It has no URL, and needs [Format7].
+// ModelFormatLocal is the format of the model that runs inside the server. It has no URL.
 const ModelFormatLocal = "local"
 
 // LocalModelName is [ModelAnswer.Model] in the local model's answers.

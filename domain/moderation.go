@@ -134,8 +134,6 @@ type Item struct {
 	// Tags are a post's tags. They are also the last line of Text, so that every rule reads them.
 	Tags Tags `cbor:"200,keyasint,omitempty"`
 
-	// The remaining fields exist from [Format9] on.
-
 	// Appended is one more than the number of bytes that follow the body in Text. Source is the body as it was typed,
 	// if that differs. Use [Item.SetBody], [Item.Body] and [Item.TypedSource].
 	Appended uint32 `cbor:"21,keyasint,omitempty"`
@@ -300,11 +298,11 @@ type Decision struct {
 	// Policy is the policy that a hold, a rejection or a removal cites.
 	Policy PolicyRef     `cbor:"160,keyasint,omitzero" json:"policy,omitzero"`
 	Basis  DecisionBasis `cbor:"161,keyasint,omitzero" json:"-"`
-	// Trial is set if [Decision.InTrial]. It exists from [Format7] on, as does Caller.
+	// Trial is set if [Decision.InTrial].
 	Trial TrialActions `cbor:"210,keyasint,omitzero" json:"trial,omitzero"`
 	// Caller reports that a moderator of the caller's own system decided. By is the account that reported it.
 	Caller bool `cbor:"211,keyasint,omitempty" json:"caller,omitzero"`
-	// StoredCode exists from [Format8] on. Use [Decision.ReasonCode] and [Decision.SetReason].
+	// Use [Decision.ReasonCode] and [Decision.SetReason].
 	StoredCode ReasonCode `cbor:"240,keyasint,omitempty" json:"-"`
 	// Applied is nil unless the decision's rules have told or labeled the author.
 	Applied *AppliedEffects `cbor:"710,keyasint,omitempty" json:"applied,omitzero"`
@@ -426,4 +424,12 @@ type ModerationService interface {
 	Judge(ctx context.Context, m Meta, texts []JudgeText) ([]Verdict, error)
 	// Kept returns the stored external content that a decision refers to, or NotFound.
 	Kept(ctx context.Context, decision ID) (KeptText, error)
+
+	// RecordCallerDecision returns the verdict that counts afterward. It changes nothing if a moderator has already
+	// decided the same. An item without stored text is NotFound, and a key that several authors use is a Conflict.
+	RecordCallerDecision(ctx context.Context, c RecordCallerDecision) (Verdict, error)
+
+	// TrialResults returns the results of the trial that began at the space's TrialStartedAt. They outlast later
+	// trials.
+	TrialResults(ctx context.Context, space *Space, now time.Time) (TrialResults, error)
 }

@@ -19,7 +19,7 @@ type SetMute struct {
 	Muted  bool `cbor:"4,keyasint,omitempty"`
 }
 
-// EvMutesChanged is emitted by the users service, from [Format6] on.
+// EvMutesChanged is emitted by the users service.
 const EvMutesChanged EventType = 106
 
 // MutesChanged carries a user's complete mute list.

@@ -74,7 +74,7 @@ type Notice struct {
 	// User is set for NoticePromoted and NoticeProfile, and Part for the latter: "name", "bio" or "picture".
 	User ID
 	Part string
-	// Removal is set for NoticeProfile, unless the removal is from before [Format9].
+	// Removal is set for NoticeProfile, unless the removal is from before format 9.
 	Removal *ProfileRemoval
 
 	// Liker is the latest of the users who like the item, and Likes their number. Neither includes its author.

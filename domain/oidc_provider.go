@@ -260,7 +260,7 @@ type StoredOIDCProvider struct {
 	Secret []byte `cbor:"2,keyasint,omitempty"`
 }
 
-// OIDCSettings are the single sign-on settings that the cluster stores, from [Format6] on.
+// OIDCSettings are the single sign-on settings that the cluster stores.
 type OIDCSettings struct {
 	Providers    []StoredOIDCProvider `cbor:"1,keyasint,omitempty"`
 	PasswordsOff bool                 `cbor:"2,keyasint,omitempty"`

@@ -61,7 +61,7 @@ type MergeThread struct {
 	Meta   `cbor:"1,keyasint"`
 	Thread ID `cbor:"2,keyasint"`
 	Into   ID `cbor:"3,keyasint,omitzero"`
-	// Notify tells the author of Thread about the merge. It is ignored before Format7.
+	// Notify tells the author of Thread about the merge.
 	Notify bool `cbor:"4,keyasint,omitempty"`
 }
 
@@ -73,21 +73,20 @@ type ReportedPage struct {
 }
 
 // TitleThread replaces the provisional title and body of a thread that a first comment has created. It does nothing if
-// the thread was edited, titled or removed since. It needs [Format7]. The caller moderates the title.
+// the thread was edited, titled or removed since. The caller moderates the title.
 type TitleThread struct {
 	Meta   `cbor:"1,keyasint"`
 	Thread ID     `cbor:"2,keyasint"`
 	Title  string `cbor:"3,keyasint"`
 	Body   string `cbor:"4,keyasint"`
-	// Rev is the revision to replace, if that is not the first. TitledBy is as in [Post]. Both need [Format10].
+	// Rev is the revision to replace, if that is not the first. TitledBy is as in [Post].
 	Rev      uint32 `cbor:"5,keyasint,omitempty"`
 	TitledBy ID     `cbor:"6,keyasint,omitzero"`
-	// ByStaff extends the command to imported pages, and to removed pages, which it publishes again. It is ignored
-	// before [Format11].
+	// ByStaff extends the command to imported pages, and to removed pages, which it publishes again.
 	ByStaff bool `cbor:"7,keyasint,omitempty"`
 }
 
-// The events of embedded threads, which the posts service emits from Format6 on.
+// The events of embedded threads, which the posts service emits.
 const (
 	EvPageLinked   EventType = 129
 	EvThreadMerged EventType = 130
@@ -113,7 +112,7 @@ type ThreadMerged struct {
 // Header implements [EventData].
 func (e ThreadMerged) Header() (EventType, ID, ID, uint32) { return EvThreadMerged, e.Thread, ID{}, 0 }
 
-// PageLinkService owns page links and merges. Its commands need [Format6].
+// PageLinkService owns page links and merges.
 type PageLinkService interface {
 	// LinkPage returns the link that the page has afterwards, whether the command changed it or not.
 	LinkPage(ctx context.Context, c LinkPage) (PageLink, Position, error)
@@ -121,7 +120,7 @@ type PageLinkService interface {
 	// PageLink reads from the shard's leader. It returns the zero link if the page has none.
 	PageLink(ctx context.Context, name PageName) (PageLink, error)
 	// StoredMerge reads a post's merge from the shard's leader, whether it is in effect or not. The result is zero if
-	// the post was never merged, and has only Thread if the merge was undone. It needs [Format7].
+	// the post was never merged, and has only Thread if the merge was undone.
 	StoredMerge(ctx context.Context, post ID) (ThreadMerged, error)
 	TitleThread(ctx context.Context, c TitleThread) (Position, error)
 }

@@ -77,8 +77,8 @@ type PasskeyChanged struct {
 	NewRecoveryCodes bool `cbor:"3,keyasint,omitempty"`
 }
 
-// PasskeyService stores passkeys. Gateways verify the signatures. Its commands need [Format6]. An unknown Passkey.ID is
-// NotFound, and a challenge that was used before is Invalid.
+// PasskeyService stores passkeys. Gateways verify the signatures. An unknown Passkey.ID is NotFound, and a challenge
+// that was used before is Invalid.
 type PasskeyService interface {
 	// Passkeys returns an account's passkeys, oldest first.
 	Passkeys(ctx context.Context, user ID) ([]Passkey, error)

@@ -11,7 +11,7 @@ const (
 	perspectiveGapLifetime = 30 * 24 * time.Hour
 )
 
-// PerspectiveSettings is the state of the Perspective API endpoint. It needs [Format9].
+// PerspectiveSettings is the state of the Perspective API endpoint.
 type PerspectiveSettings struct {
 	// DropIn maps scores to Google's scale, and leaves out the attributes that cannot be scored instead of refusing the
 	// request. Only new servers start with it.

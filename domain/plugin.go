@@ -13,7 +13,6 @@ import (
 // Limits of the plugin registry.
 const (
 	MaxModule     = 16 << 20  // the hard limit for an uploaded module, in bytes
-	UsualModule   = 4 << 20   // the DefaultModuleSize of release c0643456 and earlier
 	MaxRuleConfig = 256 << 10 // bytes of one rule's JSON config
 	MaxRules      = 32        // rules in a rule set
 )

@@ -174,7 +174,7 @@ type GoldenTest struct {
 	Want  GoldenWant          `json:"want"`
 }
 
-// GoldenCase is the part of a [GoldenTest] that releases before [Format9] read.
+// GoldenCase is the part of a [GoldenTest] that the first manifests had.
 type GoldenCase struct {
 	Name   string          `json:"name"`
 	Config json.RawMessage `json:"config,omitzero"` // default: the empty object
@@ -200,7 +200,7 @@ type GoldenItem struct {
 	// expected verdict applies to the last one.
 	Repeat int `json:"repeat,omitzero"`
 
-	Images *[]RuleImage `json:"images,omitzero"` // a pointer, so that the struct stays comparable
+	Images *[]RuleImage `json:"images,omitzero"`
 }
 
 // GoldenWant is the expected verdict. Nil or empty fields are not compared.
@@ -211,7 +211,7 @@ type GoldenWant struct {
 	Code    *uint32  `json:"code,omitzero"`
 	Labels  []string `json:"labels,omitzero"`
 	Detail  string   `json:"detail,omitzero"`
-	// Effects needs [Format9]. An empty object expects none.
+	// An empty object expects none.
 	Effects *RuleEffects `json:"effects,omitzero"`
 }
 

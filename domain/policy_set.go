@@ -1,7 +1,6 @@
 package domain
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -161,8 +160,7 @@ func (s *PolicySet) WithReasons(reasons []string) *PolicySet {
 	return next
 }
 
-// ChangePolicies changes the policies of the server or of a space, on the word of one of its operators. It needs
-// [Format6].
+// ChangePolicies changes the policies of the server or of a space, on the word of one of its operators.
 type ChangePolicies struct {
 	Meta  `cbor:"1,keyasint"`
 	By    Principal `cbor:"2,keyasint"`
@@ -177,7 +175,7 @@ type ChangePolicies struct {
 	// Create refuses a Put whose ID is in force, as Invalid.
 	Create bool `cbor:"8,keyasint,omitempty"`
 	// Replace puts an exported set in place of the current one. Its policies keep their version numbers, unless those
-	// are taken. It needs [Format7].
+	// are taken.
 	Replace *PolicySet `cbor:"9,keyasint,omitempty"`
 }
 
@@ -255,12 +253,4 @@ func (s *PolicySet) put(p Policy) error {
 		*old = p
 	}
 	return nil
-}
-
-// PolicyService changes policies and keeps their history. [Site.Policies] reads those in force.
-type PolicyService interface {
-	// ChangePolicies returns the set that is in force afterwards.
-	ChangePolicies(ctx context.Context, c ChangePolicies) (*PolicySet, error)
-	// PolicyVersions returns the versions of a policy that the server or a space has written, newest first.
-	PolicyVersions(ctx context.Context, space, id string) ([]Policy, error)
 }

@@ -105,7 +105,7 @@ type Content struct {
 	Space string `cbor:"20,keyasint,omitempty"`
 	// ImportUndone marks an item that was deleted by undoing its import, so that a later import may create it again.
 	ImportUndone bool `cbor:"55,keyasint,omitempty"`
-	// StoredCode is the code of Reason, from [Format8] on.
+	// StoredCode is the code of Reason.
 	StoredCode ReasonCode `cbor:"240,keyasint,omitempty"`
 	// Likes is the number of likes. The read model fills it in; it is zero in the posts and comments services' replies.
 	Likes uint32 `cbor:"26,keyasint,omitempty"`
@@ -113,14 +113,14 @@ type Content struct {
 	Liked bool `cbor:"-"`
 	// Inaccessible marks the viewer's own content in a space that they cannot read. See [Post.ForOutsider].
 	Inaccessible bool `cbor:"-"`
-	// Mentions are the people whom the item notifies, from Format6 on; see [Content.Mention].
+	// Mentions are the people whom the item notifies; see [Content.Mention].
 	Mentions *Mentions `cbor:"35,keyasint,omitempty"`
-	// Baseline is set for content from an export, from Format7 on. See [Content.Reimport].
+	// Baseline is set for content from an export. See [Content.Reimport].
 	Baseline *ContentBaseline `cbor:"190,keyasint,omitempty"`
 	// Images belong to Rev, and ShownImages to ShownRev while a newer revision waits or was rejected.
 	Images      *Images `cbor:"220,keyasint,omitempty"`
 	ShownImages *Images `cbor:"221,keyasint,omitempty"`
-	// Messages are what rules have told the author, from [Format9] on. Public views have none.
+	// Messages are what rules have told the author. Public views have none.
 	Messages *ItemMessages `cbor:"710,keyasint,omitempty"`
 	// ErasedBefore is the revision before which a moderator has erased all others. See [Content.EraseOriginal].
 	ErasedBefore uint32 `cbor:"1254,keyasint,omitempty"`
@@ -155,7 +155,7 @@ type Amendment struct {
 	Text  string `cbor:"4,keyasint,omitempty"`
 	// Images are those that the author had attached.
 	Images *Images `cbor:"250,keyasint,omitempty"`
-	// Tags are those that the post had, from [Format8] on.
+	// Tags are those that the post had.
 	Tags Tags `cbor:"200,keyasint,omitempty"`
 }
 
@@ -313,8 +313,8 @@ type Post struct {
 	Lock     ThreadLock `cbor:"14,keyasint,omitempty"`
 	// Embedded marks a thread that the first comment on another site's page created. See [PageLink].
 	Embedded bool `cbor:"31,keyasint,omitempty"`
-	// TitledBy is the comment whose approval gave an embedded thread its title, from [Format10] on. It is the post's own
-	// ID if staff have cleared the title.
+	// TitledBy is the comment whose approval gave an embedded thread its title. It is the post's own ID if staff have
+	// cleared the title.
 	TitledBy ID `cbor:"860,keyasint,omitzero"`
 	// Tags belong to the revision like Title and Body, and ShownTags to the one of ShownTitle.
 	Tags      Tags `cbor:"200,keyasint,omitempty"`
@@ -322,7 +322,7 @@ type Post struct {
 	// Relocated says that the post has been moved, so its comments may be stored with another space.
 	Relocated  bool       `cbor:"202,keyasint,omitempty"`
 	Relocation Relocation `cbor:"248,keyasint,omitzero"`
-	// Retagged says that a moderator has changed the tags of Rev in place, so rules add none to it. It needs [Format8].
+	// Retagged says that a moderator has changed the tags of Rev in place, so rules add none to it.
 	Retagged bool `cbor:"203,keyasint,omitempty"`
 	// Category is the slug of a [Category], which may have been deleted since. It belongs to no revision.
 	Category string `cbor:"204,keyasint,omitempty"`
@@ -393,13 +393,13 @@ type CreatePost struct {
 	Standing *Standing  `cbor:"10,keyasint,omitempty"`
 	Format   TextFormat `cbor:"11,keyasint,omitempty"`
 	Space    string     `cbor:"12,keyasint,omitempty"` // the caller must check that the author may post there
-	// Email describes the author's address, from Format6 on.
+	// Email describes the author's address.
 	Email AuthorEmail `cbor:"18,keyasint,omitzero"`
-	// Mentions are the accounts that the text mentions, from Format6 on.
+	// Mentions are the accounts that the text mentions.
 	Mentions *Mentions `cbor:"33,keyasint,omitempty"`
-	// ImportID is the [Import] that creates the post, from Format6 on. It may be zero.
+	// ImportID is the [Import] that creates the post. It may be zero.
 	ImportID ID `cbor:"53,keyasint,omitzero"`
-	// Embedded needs Format6. See [Post].
+	// See [Post].
 	Embedded bool `cbor:"36,keyasint,omitempty"`
 	Tags     Tags `cbor:"200,keyasint,omitempty"`
 	// Category is a slug; see [CheckCategoryIn].
@@ -443,8 +443,8 @@ type Created struct {
 
 // EditPost replaces a post's fields by a new revision. IfMatch is the Content.Moved that was read: see
 // [Content.Matches]. An edit that changes nothing succeeds, whatever was read. If a moderator edits somebody else's
-// post, it is marked as such, and the author gets the Reason. From [Format8] on, a moderator's change of only the tags
-// makes no revision, so the post keeps its status.
+// post, it is marked as such, and the author gets the Reason. A moderator's change of only the tags makes no revision,
+// so the post keeps its status.
 type EditPost struct {
 	Meta    `cbor:"1,keyasint"`
 	By      Principal `cbor:"2,keyasint"`
@@ -453,17 +453,17 @@ type EditPost struct {
 	Body    string    `cbor:"5,keyasint"`
 	IfMatch uint64    `cbor:"6,keyasint"`
 	Reason  string    `cbor:"7,keyasint,omitempty"` // at most [MaxTicketText] characters
-	// Email describes the editor's address, from Format6 on.
+	// Email describes the editor's address.
 	Email AuthorEmail `cbor:"13,keyasint,omitzero"`
-	// Mentions are the accounts that the text mentions, from Format6 on.
+	// Mentions are the accounts that the text mentions.
 	Mentions *Mentions `cbor:"28,keyasint,omitempty"`
 	// Tags replace the post's tags, unless they are nil.
 	Tags *Tags `cbor:"200,keyasint,omitempty"`
 	// Images replace the item's images, unless they are nil. An empty list removes them.
 	Images *Images `cbor:"220,keyasint,omitempty"`
-	// Topic is for the revision's [Signals], if the post was merged or its category was deleted. It needs Format10.
+	// Topic is for the revision's [Signals], if the post was merged or its category was deleted.
 	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
-	// Category makes a [CategoryRequest], unless it is nil. The caller checks Format10, and that the category exists.
+	// Category makes a [CategoryRequest], unless it is nil. The caller checks that the category exists.
 	Category *string `cbor:"840,keyasint,omitempty"`
 	// EraseOriginal also erases the earlier revisions, even if the edit changes nothing. IfMatch must then match. See
 	// [Content.CheckOriginalErasure].
@@ -487,7 +487,7 @@ type DeleteItem struct {
 // Standing is the moderation status that an imported item had in its source system. Rules do not run on such an item.
 type Standing struct {
 	By      ID     `cbor:"1,keyasint"`           // the importing user, to whom the decision is attributed
-	Status  Status `cbor:"2,keyasint"`           // Approved, Rejected or, from Format6, Held
+	Status  Status `cbor:"2,keyasint"`           // Approved, Rejected or Held
 	Deleted bool   `cbor:"3,keyasint,omitempty"` // the comment is only a placeholder for its replies
 	// Restored is set for content from an export. [Content.Reimport] says when it changes an existing item.
 	Restored *Restored `cbor:"42,keyasint,omitempty"`

@@ -1,7 +1,5 @@
 package domain
 
-import "context"
-
 // PendingPicture is a profile picture that only its owner and moderators see until a moderator approves it.
 type PendingPicture struct {
 	Upload ID `cbor:"1,keyasint"`
@@ -38,10 +36,4 @@ type PictureChange struct {
 	Discarded []ID `cbor:"2,keyasint,omitempty"`
 	// Settled is the ticket of a picture that is no longer pending. The caller closes it.
 	Settled ID `cbor:"3,keyasint,omitzero"`
-}
-
-// PictureService changes profile pictures. It needs [Format7]. The caller stores the upload and runs the rules on it.
-type PictureService interface {
-	// ChangePicture returns Conflict for a decision about an upload that is not pending.
-	ChangePicture(ctx context.Context, c ChangePicture) (PictureChange, Position, error)
 }

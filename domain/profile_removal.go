@@ -2,7 +2,7 @@ package domain
 
 import "time"
 
-// RemovalGrounds are a moderator's reasons for removing a part of a profile. They are stored from [Format9] on.
+// RemovalGrounds are a moderator's reasons for removing a part of a profile.
 type RemovalGrounds struct {
 	Reason string    `cbor:"1,keyasint,omitempty"` // at most [MaxTicketText] characters
 	Policy PolicyRef `cbor:"2,keyasint,omitzero"`
@@ -17,7 +17,7 @@ type ProfileRemoval struct {
 	Grounds RemovalGrounds `cbor:"4,keyasint,omitzero"`
 }
 
-// Records returns the latest removal of each part, except those from before [Format9].
+// Records returns the latest removal of each part, except those from before format 9.
 func (r *ProfileRemovals) Records() (all []*ProfileRemoval) {
 	for _, record := range [...]*ProfileRemoval{r.NameRecord, r.BioRecord, r.PictureRecord} {
 		if record != nil {

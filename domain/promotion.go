@@ -1,9 +1,6 @@
 package domain
 
-import (
-	"context"
-	"time"
-)
+import "time"
 
 // Promotion says when and where a user last became a moderator or an operator. They have a notification about it.
 type Promotion struct {
@@ -17,9 +14,4 @@ type NotePromotion struct {
 	User    ID     `cbor:"2,keyasint"`
 	Space   string `cbor:"3,keyasint,omitempty"`
 	Revoked bool   `cbor:"4,keyasint,omitempty"`
-}
-
-// PromotionService notifies new moderators. It needs [Format8].
-type PromotionService interface {
-	NotePromotion(ctx context.Context, c NotePromotion) (User, error)
 }

@@ -197,8 +197,7 @@ type ReportedVersion struct {
 	Rev  uint32 `cbor:"1,keyasint,omitempty"` // 0 for a profile
 	Tags Tags   `cbor:"2,keyasint,omitempty"`
 	Bio  string `cbor:"3,keyasint,omitempty"`
-	// Title and Text are set if a report of external content came with another text than revision Rev has. They need
-	// [Format9].
+	// Title and Text are set if a report of external content came with another text than revision Rev has.
 	Title string `cbor:"620,keyasint,omitempty"`
 	Text  string `cbor:"621,keyasint,omitempty"`
 }

@@ -1,7 +1,7 @@
 package domain
 
-// A Purpose says what a space is used for. It selects the admin pages and the defaults of a new space, and
-// restricts nothing. It is empty until an operator has chosen one. Storing it needs [Format7].
+// A Purpose says what a space is used for. It selects the admin pages and the defaults of a new space, and restricts
+// nothing. It is empty until an operator has chosen one.
 type Purpose string
 
 // The purposes of a space. The default space's purpose is also the server's.
@@ -20,15 +20,4 @@ func (p Purpose) check(f *Fields) {
 	default:
 		f.Add("purpose", "The purpose must be forum, comments or moderation.")
 	}
-}
-
-// Format returns the cluster format that storing the space needs.
-func (s *Space) Format() int {
-	if s.ForbidKeyTrials || s.InheritImageUploads || s.Description != "" || s.Order != 0 {
-		return Format8
-	}
-	if s.Purpose != "" || s.StaffThreads || s.Trial || s.ImageUploads {
-		return Format7
-	}
-	return SpaceFormat
 }

@@ -13,8 +13,8 @@ import (
 const (
 	// QualityFullRate is the rate that samples every decision. Rates are in parts per million.
 	QualityFullRate = 1_000_000
-	// MaxQualityBacklog limits a space's open samples, and from [Format8] on those of each group of a trial
-	// separately. Each moderation shard has an equal part of it.
+	// MaxQualityBacklog limits a space's open samples, and those of each group of a trial separately. Each moderation
+	// shard has an equal part of it.
 	MaxQualityBacklog = 1_000
 	// QualityOpenDays is how long a sample waits for a review.
 	QualityOpenDays = 14
@@ -163,8 +163,8 @@ type QualityCounts struct {
 	Full   bool           `cbor:"3,keyasint,omitempty"` // a shard has reached its part of MaxQualityBacklog
 }
 
-// QualityService stores samples and their reviews. It requires [Format6]. A sample is NotFound for the content's
-// author, for the moderators who decided or edited it, and once someone else has reviewed it.
+// QualityService stores samples and their reviews. A sample is NotFound for the content's author, for the moderators
+// who decided or edited it, and once someone else has reviewed it.
 type QualityService interface {
 	// QualitySamples lists open samples in a pseudorandom order that differs between reviewers. Those that a trial
 	// needs for its conclusion come first.

@@ -236,4 +236,7 @@ type QueryService interface {
 	// returns Unavailable if ctx ends first, and BadRequest if the token is malformed.
 	WaitShown(ctx context.Context, at string) error
 	OwnQuery
+
+	// PublishedPost returns a post's public view, with unresolved quotes.
+	PublishedPost(id ID) (Post, bool)
 }

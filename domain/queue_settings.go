@@ -100,4 +100,8 @@ type QueueQuery interface {
 	// CountQueue counts the open tickets, and those that are overdue at f.At. Of the filter, it also uses Due, Spaces
 	// and NoRules. It reads about limit index entries for each band, so counts from limit on are lower bounds.
 	CountQueue(ctx context.Context, f TicketFilter, limit int) (QueueCounts, error)
+
+	// CountHoldCauses counts the open held tickets of some spaces, or of all if spaces is nil. It reads at most limit
+	// tickets. If there are more, partial is true, and the counts are lower bounds.
+	CountHoldCauses(ctx context.Context, spaces []string, limit int) (counts map[HoldCause]int, partial bool, err error)
 }

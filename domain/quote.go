@@ -10,4 +10,9 @@ type QuoteQuery interface {
 	// EvaluatedText returns what the rules got of a comment's revision, which lacks its verified quotes. The text is
 	// empty if none is stored. known is false if the revision is pending, or if moderation is unavailable.
 	EvaluatedText(author, comment ID, rev uint32) (text string, known bool)
+
+	// ConfirmPostQuotes and ConfirmCommentQuotes complete resolved items for an export. Pages hide a quote while its
+	// evidence cannot be read, which in an export would lose it for good. They restore such quotes, or are Unavailable.
+	ConfirmPostQuotes(p *Post) error
+	ConfirmCommentQuotes(c *Comment) error
 }

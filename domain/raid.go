@@ -43,7 +43,7 @@ type Raid struct {
 	Copies  uint32   `cbor:"1,keyasint"`
 	Domain  string   `cbor:"2,keyasint,omitempty"` // the domain that the copies link to; empty if their texts matched
 	Example RaidCopy `cbor:"3,keyasint"`
-	// DomainOnly reports that the copies share a domain, and not a text. It outlasts Domain, from [Format7] on.
+	// DomainOnly reports that the copies share a domain, and not a text. It outlasts Domain.
 	DomainOnly bool `cbor:"4,keyasint,omitempty"`
 }
 
@@ -63,7 +63,7 @@ const (
 // RaidSlot returns the slot of a space's raid tickets.
 func RaidSlot(space string) Slot { return SlotOf([]byte("raids"), []byte(space)) }
 
-// The events of raid detection exist from [Format6] on.
+// The events of raid detection.
 type (
 	// RaidCandidate is the fingerprint of a newcomer's revision. The moderation service emits it with the decision.
 	RaidCandidate struct {
@@ -74,7 +74,7 @@ type (
 		Held     bool     `cbor:"5,keyasint,omitempty"` // it waits for a raid ticket, and has no ticket of its own
 		Rejected bool     `cbor:"6,keyasint,omitempty"` // by rules: its author counts, but it needs no review
 
-		// The other fields exist from [Format7] on. Package internal/raid describes Roles and Wording.
+		// Package internal/raid describes Roles and Wording.
 		Roles   []byte `cbor:"7,keyasint,omitempty"`
 		Wording uint32 `cbor:"8,keyasint,omitempty"`
 		// Recalled is set, in place of a fingerprint, if a recall has held a copy that the rules had rejected.
@@ -101,7 +101,6 @@ type (
 		// Policy is the policy that a rejection cites.
 		Policy PolicyRef `cbor:"160,keyasint,omitzero"`
 
-		// The other fields exist from [Format7] on.
 		DomainOnly bool `cbor:"8,keyasint,omitempty"` // see [Raid.ByDomain]
 		// Unseen reports that the copies arrived after the moderator's decision.
 		Unseen bool `cbor:"9,keyasint,omitempty"`

@@ -14,7 +14,7 @@ const (
 	allowedExcerptBytes = 200
 )
 
-// An AllowedText is a text that raid detection does not count in one space. It needs [Format9].
+// An AllowedText is a text that raid detection does not count in one space.
 type AllowedText struct {
 	ID      ID     `cbor:"1,keyasint"` // the same for the same wording in the same space
 	Space   string `cbor:"2,keyasint,omitempty"`

@@ -33,7 +33,7 @@ type SeenComment struct {
 	PublishedAt time.Time `cbor:"2,keyasint" json:"publishedAt"`
 }
 
-// SeenComments is an immutable list. Structs refer to it by pointer, so that they stay comparable. Nil is empty.
+// SeenComments is an immutable list. Nil is empty.
 type SeenComments []SeenComment
 
 // All returns the list, which the caller must not modify.
@@ -51,11 +51,11 @@ type MarkRead struct {
 	User ID        `cbor:"2,keyasint"`
 	Post ID        `cbor:"3,keyasint,omitzero"`
 	UpTo time.Time `cbor:"4,keyasint"`
-	// Seen adds comments of Post that were published after UpTo. It is ignored before Format7.
+	// Seen adds comments of Post that were published after UpTo.
 	Seen *SeenComments `cbor:"5,keyasint,omitempty"`
 }
 
-// EvThreadRead is the type of [ThreadRead], which the users service emits from Format6 on.
+// EvThreadRead is the type of [ThreadRead], which the users service emits.
 const EvThreadRead EventType = 117
 
 // ThreadRead is a read marker, and the event that it moved. A marker with a zero Post covers all threads, and replaces
@@ -73,6 +73,6 @@ func (e ThreadRead) Header() (EventType, ID, ID, uint32) { return EvThreadRead, 
 
 // ReadMarkerService stores read markers.
 type ReadMarkerService interface {
-	// MarkRead moves a marker. It needs Format6.
+	// MarkRead moves a marker.
 	MarkRead(ctx context.Context, c MarkRead) (Position, error)
 }

@@ -40,7 +40,7 @@ const (
 )
 
 // The sentences of the releases that stored no code: c03cc67, 916abab, bfddd1e7 and c4763763. They identify the code of
-// a record from before [Format8], so they must never change. Reword the messages in actors/moderation instead.
+// a record from before format 8, so they must never change. Reword the messages in actors/moderation instead.
 const (
 	releasedAppealDenied = "Your appeal was denied."
 	releasedUndecidedV1  = "No rule could decide about it, so a person will." // only c03cc67
@@ -95,21 +95,13 @@ func ParseReasonCode(name string) ReasonCode {
 	return ReasonNone
 }
 
-// StoredIn returns the value of a StoredCode field in a cluster of the given format.
-func (c ReasonCode) StoredIn(format int) ReasonCode {
-	return c
-}
-
-// SetReason sets the reason of a decision in a cluster of the given format. Before [Format8], the code cannot be
-// stored, and nodes of older releases recognize a reason by its text. The decision then gets the released sentence, so
-// a reworded message appears only once the cluster is upgraded.
-func (d *Decision) SetReason(format int, code ReasonCode, text string) {
+// SetReason sets the reason of a decision, and what it means.
+func (d *Decision) SetReason(code ReasonCode, text string) {
 	if text == "" {
 		code = ReasonNone
-	} else {
 	}
 	d.Reason = text
-	d.StoredCode = code.StoredIn(format)
+	d.StoredCode = code
 }
 
 // ClearReason removes the reason and its code.
@@ -118,7 +110,7 @@ func (d *Decision) ClearReason() {
 	d.StoredCode = ReasonNone
 }
 
-// ReasonCode returns the meaning of the decision's reason. For a record from before [Format8], it follows from the text
+// ReasonCode returns the meaning of the decision's reason. For a record from before format 8, it follows from the text
 // and from who wrote it. Such a record cannot tell a denied appeal from a moderator's note with the same sentence.
 func (d *Decision) ReasonCode() ReasonCode {
 	if d.Reason == "" {
@@ -194,7 +186,7 @@ func (c Content) AppealDenied() bool {
 	return (&Decision{Status: c.Status, Reason: c.Reason, StoredCode: c.StoredCode}).AppealDenied()
 }
 
-// RemovedByBan reports whether the content has the reason of a ban's removal. A record from before [Format8] must have
+// RemovedByBan reports whether the content has the reason of a ban's removal. A record from before format 8 must have
 // the same text as ban.
 func (c *Content) RemovedByBan(ban *Sanction) bool {
 	return c.StoredCode == ReasonBanRemoval || (c.StoredCode == ReasonNone && c.Reason == ban.Reason)

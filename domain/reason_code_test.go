@@ -19,12 +19,12 @@ func TestRewordingKeepsTheCode(t *testing.T) {
 	for code := ReasonUndecided; int(code) < len(reasonCodes); code++ {
 		var before, after Decision
 		before.Status, after.Status = Held, Held
-		before.SetReason(Format7, code, "Reworded.")
+		before.SetReason(code, "Reworded.")
 		released := reasonCodes[code].released // empty for the codes of features that need format 8
 		if released != "" && (before.ReasonCode() != code || before.StoredCode != 0 || before.Reason != released) {
 			t.Errorf("%v in format 7: %v %q, stored as %d", code, before.ReasonCode(), before.Reason, before.StoredCode)
 		}
-		after.SetReason(Format8, code, "Reworded.")
+		after.SetReason(code, "Reworded.")
 		if after.ReasonCode() != code || after.Reason != "Reworded." || ParseReasonCode(code.String()) != code {
 			t.Errorf("%v in format 8: %v %q", code, after.ReasonCode(), after.Reason)
 		}
@@ -83,7 +83,7 @@ func TestContentHasTheCodeOfItsDecision(t *testing.T) {
 		{Format8, ReasonOther, "Spam.", false, false},
 	} {
 		d, c := Decision{Status: Rejected}, Content{Rev: 1}
-		d.SetReason(tc.format, tc.code, tc.text)
+		d.SetReason(tc.code, tc.text)
 		c.Decide(&d, d.At)
 		if denied, ban := c.AppealDenied(), c.RemovedByBan(&Sanction{Reason: "Spam."}); denied != tc.denied ||
 			ban != tc.ban {

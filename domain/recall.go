@@ -169,8 +169,7 @@ type UndoRecall struct {
 	Spaces *[]string `cbor:"4,keyasint,omitempty"`
 }
 
-// RecallService recalls rules. It needs [Format6]. The commands check [RecallFilter.Authorize]; for the queries,
-// the caller does.
+// RecallService recalls rules. The commands check [RecallFilter.Authorize]; for the queries, the caller does.
 type RecallService interface {
 	// RecallCandidates lists what can be recalled in the filter's space and time range.
 	RecallCandidates(ctx context.Context, f RecallFilter) (RecallCandidates, error)

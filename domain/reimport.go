@@ -8,7 +8,7 @@ import (
 )
 
 // An export can be imported more than once, as in a trial move that a final move follows. Each import is a three-way
-// merge of the file, this server, and a baseline that records what the previous import brought. It needs [Format7].
+// merge of the file, this server, and a baseline that records what the previous import brought.
 
 // RestoreOutcome says what an import did with a record.
 type RestoreOutcome uint8
@@ -95,7 +95,7 @@ func (c *Content) Reimport(s *Standing) RestoreOutcome {
 		return RestoreUnchanged
 	}
 
-	newHistory := r.Digest != 0 && r.Digest != base.Digest && (base.Digest != 0 || r.NeedsFormat7())
+	newHistory := r.Digest != 0 && r.Digest != base.Digest && (base.Digest != 0 || r.hasDetails())
 	if file.Rev >= c.Rev && (file != c.state() || newHistory) {
 		return RestoreUpdated
 	}
@@ -128,8 +128,8 @@ func (c *Content) Update(s *Standing) {
 	c.Keep(s)
 }
 
-// NeedsFormat7 reports whether the history has moderators' edits, mentions or the grounds of a decision.
-func (r *Restored) NeedsFormat7() bool {
+// hasDetails reports whether the history has moderators' edits, mentions or the grounds of a decision.
+func (r *Restored) hasDetails() bool {
 	hasGrounds := func(d Decision) bool {
 		return d.Editor != nil || !d.Policy.IsZero() || !d.Sanction.IsZero() || d.Basis != DecisionBasis{}
 	}

@@ -1,7 +1,6 @@
 package domain
 
-// An OutcomeDetail qualifies a [LegalOutcome] if the content was neither removed nor kept as a whole. It exists from
-// [Format9] on.
+// An OutcomeDetail qualifies a [LegalOutcome] if the content was neither removed nor kept as a whole.
 type OutcomeDetail string
 
 // The details of [LegalRemoved]. DetailRewritten also applies to [LegalKept].

@@ -111,7 +111,7 @@ func reportConcern(text string) PriorityCause {
 	return ""
 }
 
-// A ReportTally counts the credible reporters of a ticket. It exists from [Format6] on.
+// A ReportTally counts the credible reporters of a ticket.
 type ReportTally struct {
 	Established uint32 `cbor:"1,keyasint,omitempty"` // including the trusted ones
 	Trusted     uint32 `cbor:"2,keyasint,omitempty"`

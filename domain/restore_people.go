@@ -47,7 +47,7 @@ type RestorePreferences struct {
 	Mutes   Mutes           `cbor:"6,keyasint,omitempty"`
 	// Scope is the exported space for which Follows and Mutes are complete, or [AllSpaces].
 	Scope string `cbor:"7,keyasint,omitempty"`
-	// Bookmarks are complete for Scope too. They need [Format8].
+	// Bookmarks are complete for Scope too.
 	Bookmarks Bookmarks `cbor:"490,keyasint,omitempty"`
 }
 
@@ -63,12 +63,12 @@ type AccountOrigin struct {
 	Claimed bool `cbor:"4,keyasint,omitempty"`
 }
 
-// AccountRestorer imports the accounts of an export. Its methods need [Format7], and the caller must be an operator.
+// AccountRestorer imports the accounts of an export. The caller must be an operator.
 type AccountRestorer interface {
 	ImportBaselineService
 	// AccountOrigin is NotFound for an unknown account.
 	AccountOrigin(ctx context.Context, user ID) (AccountOrigin, error)
-	// HandleTaken reports whether a new account would be refused a handle. It works in [Format6] too.
+	// HandleTaken reports whether a new account would be refused a handle.
 	HandleTaken(ctx context.Context, handle string) (bool, error)
 	// RestoreAccount returns [RestoreKept] if a restriction, name or address from the export was not applied.
 	RestoreAccount(ctx context.Context, c RestoreAccount) (RestoreOutcome, error)
@@ -93,12 +93,4 @@ type RestoreSanction struct {
 type RestoreStrike struct {
 	Meta     `cbor:"1,keyasint"`
 	Decision Decision `cbor:"2,keyasint"`
-}
-
-// SanctionRestorer imports sanctions and strikes. Its methods need [Format7]. The caller checks permissions.
-type SanctionRestorer interface {
-	// RestoreSanction is Conflict if the author has too many active sanctions.
-	RestoreSanction(ctx context.Context, c RestoreSanction) (RestoreOutcome, error)
-	// RestoreStrike never applies a threshold's sanction. It does nothing if the item has had a strike.
-	RestoreStrike(ctx context.Context, c RestoreStrike) (RestoreOutcome, error)
 }

@@ -73,8 +73,8 @@ type Rule struct {
 	// Barred means that Previous cannot be the fallback when the active version fails, because it is quarantined or
 	// lacks a required signature.
 	Barred bool `cbor:"17,keyasint,omitempty"`
-	// BeforeSending shows the rule's message to the author of a draft. It needs [Format11]. The builder's rules have
-	// their own marks, in Config.
+	// BeforeSending shows the rule's message to the author of a draft. The builder's rules have their own marks, in
+	// Config.
 	BeforeSending bool `cbor:"18,keyasint,omitempty"`
 	// ForNames tells [RuleConsole.Try] and [RuleConsole.Consult] that the items are display names or handles, so that
 	// they skip the conditions that apply only to content. It is never stored.

@@ -44,7 +44,7 @@ type RuleRevision struct {
 }
 
 // RuleEditor is the moderators' side of the rules: the conditions rule, rule history and named lists. The space is
-// [FirstSpace] for the server-wide rules and lists. Changes require [Format6] and a moderator of that space.
+// [FirstSpace] for the server-wide rules and lists. Changes require a moderator of that space.
 type RuleEditor interface {
 	// Conditions returns the conditions rule. Only its name is set if it was never saved.
 	Conditions(ctx context.Context, space string) (Rule, error)

@@ -6,7 +6,7 @@ import (
 )
 
 // RuleEffects are what an outcome asks the server to do about the item's author. They are data: only the moderation
-// service applies them, so shadows, previews, backtests and replays change nothing. They need [Format9].
+// service applies them, so shadows, previews, backtests and replays change nothing.
 type RuleEffects struct {
 	Messages []AuthorMessage `cbor:"1,keyasint,omitempty" json:"messages,omitempty"`
 	Labels   []LabelRequest  `cbor:"2,keyasint,omitempty" json:"authorLabels,omitempty"`

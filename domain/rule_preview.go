@@ -85,7 +85,7 @@ type RulePreview struct {
 	MatchCounts
 	// Failed counts the evaluated content on which the plugin failed, for example by running out of fuel.
 	Failed uint64 `json:"failed"`
-	// Unrecorded counts the evaluated content from before [Format9], if a rule reads a field that it lacks.
+	// Unrecorded counts the evaluated content from before format 9, if a rule reads a field that it lacks.
 	Unrecorded uint64 `json:"unrecorded,omitzero"`
 	// Truncated reports that the preview reached its time limit before it had evaluated all recent content.
 	Truncated bool              `json:"truncated"`
@@ -111,4 +111,11 @@ type RulePreviewService interface {
 	// PreviewRules returns Invalid if the plugin rejects the config, Limited if too many previews are waiting, and
 	// Conflict if a newer request with the same key replaced this one. The caller checks permissions.
 	PreviewRules(ctx context.Context, r PreviewRequest) (RulePreview, error)
+
+	// TryComment returns the decision about a new member's comment. space is nil for the main forum. It returns Limited
+	// if too many previews are waiting. It has no side effects, and the caller checks permissions.
+	TryComment(ctx context.Context, space *Space, text string, at time.Time) (*Decision, error)
+	// TryDraft is TryComment with unsaved configurations of the conditions rule, by the space that owns them.
+	TryDraft(ctx context.Context, space *Space, conditions map[string][]byte, text string,
+		at time.Time) (*Decision, error)
 }

@@ -90,7 +90,7 @@ type Sanction struct {
 	Erased  bool   `cbor:"21,keyasint,omitempty"`
 	Version uint64 `cbor:"22,keyasint"` // the number of changes so far
 
-	// ExportedAt marks a sanction from an export, from [Format7] on. It is the time of the export that last changed it.
+	// ExportedAt marks a sanction from an export. It is the time of the export that last changed it.
 	ExportedAt time.Time `cbor:"190,keyasint,omitzero"`
 	// LiftedElsewhere says that LiftedAt comes from the export.
 	LiftedElsewhere bool `cbor:"191,keyasint,omitempty"`
@@ -224,7 +224,7 @@ type LiftSanction struct {
 	Restore bool `cbor:"4,keyasint,omitempty"`
 }
 
-// SanctionService owns sanctions, from [Format6] on. The caller checks permissions.
+// SanctionService owns sanctions. The caller checks permissions.
 type SanctionService interface {
 	// ApplySanction is Invalid for a malformed sanction. It is Conflict if the author has too many active ones, or if
 	// an active ban has already removed their content.
@@ -238,6 +238,12 @@ type SanctionService interface {
 	// FollowSuspension updates an account's server-wide bans after its suspension was changed at a time. That also
 	// happens without the call, a moment later.
 	FollowSuspension(ctx context.Context, u User, at time.Time) error
+
+	// RestoreSanction is Conflict if the author has too many active sanctions. For both methods, the caller checks
+	// permissions.
+	RestoreSanction(ctx context.Context, c RestoreSanction) (RestoreOutcome, error)
+	// RestoreStrike never applies a threshold's sanction. It does nothing if the item has had a strike.
+	RestoreStrike(ctx context.Context, c RestoreStrike) (RestoreOutcome, error)
 }
 
 // SanctionFilter selects the sanctions that are active at a time.
@@ -287,7 +293,7 @@ func (e SanctionChanged) Header() (EventType, ID, ID, uint32) {
 	return EvSanctionChanged, e.Sanction.ID, e.Sanction.ID, 0
 }
 
-// Webhook events about sanctions, from Format6 on. A sanction that expires causes no event.
+// Webhook events about sanctions. A sanction that expires causes no event.
 const (
 	HookSanctionCreated = "sanction.created"
 	HookSanctionLifted  = "sanction.lifted"

@@ -70,7 +70,7 @@ type ResetFactors struct {
 	User ID        `cbor:"3,keyasint"`
 }
 
-// FactorService manages TOTP secrets and recovery codes. Its commands need [Format6].
+// FactorService manages TOTP secrets and recovery codes.
 //
 // An incorrect or used code fails with [CodeSecondFactorInvalid], and a throttled attempt is Limited. RetryAfter is set
 // on both if the next attempt has to wait. Recovery codes are too long to guess and are never throttled.

@@ -45,18 +45,17 @@ type Session struct {
 	App  ID            `cbor:"10,keyasint,omitzero"` // the SSO app that signed the user in, if any
 
 	Scope SessionScope `cbor:"40,keyasint,omitzero"`
-	// Methods are those with which the user authenticated, from [Format6] on.
-	// The users service stores the refresh token's hash under key 100.
+	// Methods are those with which the user authenticated. The users service stores the refresh token's hash under key
+	// 100.
 	Methods AuthMethods `cbor:"101,keyasint,omitempty"`
 	// Reauthenticated means that the session replaced another when the user confirmed their identity for a sensitive
-	// action, from [Format6] on.
+	// action.
 	Reauthenticated bool `cbor:"110,keyasint,omitempty"`
 	// ProviderSession names the session at an identity provider that this one began with; see [ProviderSessionOf].
 	ProviderSession string `cbor:"1260,keyasint,omitempty"`
 }
 
-// A SessionScope restricts a session to one space and to a member's rights, from [Format6] on. The zero value is an
-// unrestricted session.
+// A SessionScope restricts a session to one space and to a member's rights. The zero value is an unrestricted session.
 type SessionScope struct {
 	Space string `cbor:"1,keyasint,omitempty"`
 	// Origin is the site whose comment widget holds the session. If it is set, an empty Space is the default space.
@@ -96,8 +95,8 @@ func (s Session) Proven() time.Time {
 type UserSession struct {
 	Session Session `cbor:"1,keyasint"`
 	User    User    `cbor:"2,keyasint"`
-	// ClockResets increases whenever the clock is set back, from [Format10] on. Access tokens that were issued with a
-	// lower value count as expired, because their age is unknown.
+	// ClockResets increases whenever the clock is set back. Access tokens that were issued with a lower value count as
+	// expired, because their age is unknown.
 	ClockResets uint32 `cbor:"800,keyasint,omitempty"`
 }
 
@@ -176,8 +175,8 @@ type EndSession struct {
 	Except  ID `cbor:"4,keyasint,omitzero"`
 	// By is the operator who revokes another user's sessions. It is zero if users revoke their own.
 	By Principal `cbor:"5,keyasint,omitzero"`
-	// App, from [Format6] on, selects the widget sessions that this app has started. IssuedAt is the time of the
-	// sign-out by the app's clock.
+	// App selects the widget sessions that this app has started. IssuedAt is the time of the sign-out by the app's
+	// clock.
 	App      ID        `cbor:"35,keyasint,omitzero"`
 	IssuedAt time.Time `cbor:"36,keyasint,omitzero"`
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // Signals are facts that the server gathers about an item before the rules run. They are stored with the evidence, so
-// that a replay sees the same values. They exist from [Format6] on.
+// that a replay sees the same values.
 type Signals struct {
 	// EmailVerified is nil if the author has no account with an email address, as for external content.
 	EmailVerified *bool  `cbor:"1,keyasint,omitempty"`
@@ -25,21 +25,19 @@ type Signals struct {
 	Model *ModelAnswer `cbor:"7,keyasint,omitempty"`
 	// HoldGuest says that the author is a guest, and that the space held guest comments when this one was written.
 	HoldGuest bool `cbor:"30,keyasint,omitempty"`
-	// Handle is the author's handle when they wrote the revision, without the @. It exists from [Format7] on.
+	// Handle is the author's handle when they wrote the revision, without the @.
 	Handle string `cbor:"60,keyasint,omitempty"`
-	// Images are the facts about the revision's images. They exist from [Format7] on.
+	// Images are the facts about the revision's images.
 	Images []Image `cbor:"220,keyasint,omitempty"`
 	// OnTopicLink says that a comment has a link, and shares words with the post that started its thread, or with the
-	// parent that a caller passed to the Moderation API. It exists from [Format7] on.
+	// parent that a caller passed to the Moderation API.
 	OnTopicLink bool `cbor:"290,keyasint,omitempty"`
 	// Established says that a caller of the Moderation API knows the author. Rules then see an account that is at least
-	// [NewcomerAge] old, and [Item.RuleCounts]. It exists from [Format8] on.
+	// [NewcomerAge] old, and [Item.RuleCounts].
 	Established bool `cbor:"291,keyasint,omitempty"`
-	// Links and Challenge are set only for newcomers, from [Format8] on.
+	// Links and Challenge are set only for newcomers.
 	Links     LinkCounts `cbor:"500,keyasint,omitzero"`
 	Challenge Answer     `cbor:"501,keyasint,omitempty"` // see [Application]
-
-	// The remaining fields exist from [Format9] on.
 
 	// PreviousSource is the source of the last published revision. It is nil for a new item, and if that is not stored.
 	PreviousSource *string `cbor:"700,keyasint,omitempty"`
@@ -50,13 +48,11 @@ type Signals struct {
 	// AuthorLabels are the sorted names of the author's labels in the item's space.
 	AuthorLabels []string `cbor:"703,keyasint,omitempty"`
 
-	// Topic is set for posts and comments from [Format10] on. Read it with [Item.Topic].
+	// Topic is set for posts and comments. Read it with [Item.Topic].
 	Topic *TopicFacts `cbor:"810,keyasint,omitempty"`
 	// StaffInWidget says that a moderator of the space wrote the revision in the widget, where rules see them as a
-	// member. It only exempts from the [HoldMode]. It exists from [Format10] on.
+	// member. It only exempts from the [HoldMode].
 	StaffInWidget bool `cbor:"860,keyasint,omitempty"`
-
-	// The remaining fields exist from [Format10] on.
 
 	// HasWebsite says that the last line of the item's text is the author's website.
 	HasWebsite bool `cbor:"880,keyasint,omitempty"`
@@ -66,8 +62,6 @@ type Signals struct {
 	OnProbation bool `cbor:"882,keyasint,omitempty"`
 	// Vouched says that a moderator's approval of one of the author's items stands.
 	Vouched bool `cbor:"883,keyasint,omitempty"`
-
-	// The remaining fields exist from [Format11] on.
 
 	// NewDomains is the number of linked domains that are not familiar in the item's space. It is nil if the item
 	// cannot have a link, or if the space's history could not be read.

@@ -6,7 +6,7 @@ import (
 	"time"
 )
 
-// SignUpMode says who may create an account. Modes other than [SignUpsOpen] need [Format8].
+// SignUpMode says who may create an account.
 type SignUpMode string
 
 // The sign-up modes. A valid invitation skips the approval.
@@ -92,12 +92,12 @@ func (c SignUpChange) apply(s *SignUpSettings) error {
 // MaxApplication is the length of a message to the moderators who approve a sign-up, in characters.
 const MaxApplication = 500
 
-// Application is how a new account enters the site. It needs [Format8].
+// Application is how a new account enters the site.
 type Application struct {
 	NeedsApproval bool   `cbor:"1,keyasint,omitempty"`
 	Message       string `cbor:"2,keyasint,omitempty"`
 	Challenge     Answer `cbor:"3,keyasint,omitempty"` // whether the sign-up solved the challenge
-	// Permanent exempts the account from [Site.SpamRetentionDays], from [Format10] on.
+	// Permanent exempts the account from [Site.SpamRetentionDays].
 	Permanent bool `cbor:"4,keyasint,omitempty"`
 }
 
@@ -164,12 +164,6 @@ type RestoreSignUp struct {
 	Reason    string   `cbor:"6,keyasint,omitempty"` // of a rejection
 }
 
-// SignUpRestorer imports decisions about sign-ups. It needs [Format9]. The caller checks permissions.
-type SignUpRestorer interface {
-	// RestoreSignUp does not notify the applicant.
-	RestoreSignUp(ctx context.Context, c RestoreSignUp) error
-}
-
 // Limits of invitations.
 const (
 	MaxInvitations     = 1_000 // unexpired invitations
@@ -187,7 +181,7 @@ type Invitation struct {
 	Uses      int       `cbor:"5,keyasint,omitempty"` // only in replies
 	// WhileClosed says that it was created in the mode [SignUpsClosed], and therefore works in that mode.
 	WhileClosed bool `cbor:"6,keyasint,omitempty"`
-	// CreatedBy is set from [Format9] on. The invitation works only while this user is an operator in good standing.
+	// The invitation works only while this user is an operator in good standing.
 	CreatedBy ID `cbor:"60,keyasint,omitzero"`
 }
 
@@ -218,7 +212,7 @@ type Spend struct {
 	Refund bool      `cbor:"5,keyasint,omitempty"` // gives the holder's use back
 	// Invitation replaces Key, Limit and Until.
 	Invitation ID `cbor:"6,keyasint,omitzero"`
-	// Lasting lets Until be up to [DeclineLife] ahead, instead of a day. It is ignored before [Format11].
+	// Lasting lets Until be up to [DeclineLife] ahead, instead of a day.
 	Lasting bool `cbor:"7,keyasint,omitempty"`
 }
 
@@ -232,7 +226,7 @@ const (
 	SpentBefore // by the same holder
 )
 
-// SignUpService owns invitations and cluster-wide limits. It needs [Format8]. The caller checks permissions.
+// SignUpService owns invitations and cluster-wide limits. The caller checks permissions.
 type SignUpService interface {
 	// ChangeInvitation is Conflict if there are too many invitations, and NotFound for the revocation of an unknown one.
 	ChangeInvitation(ctx context.Context, c ChangeInvitation) (Invitation, error)

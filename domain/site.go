@@ -37,8 +37,7 @@ type Site struct {
 	// AutoLockDays is the age at which threads lock, unless their space has its own setting. 0 means never.
 	AutoLockDays int `cbor:"27,keyasint,omitempty"`
 	// SpamRetentionDays is the period after which never-published spam that a moderator has rejected is deleted, like
-	// guests and unconfirmed accounts that have nothing else. Unreviewed spam only leaves the queue. 0 means never. It
-	// needs [Format10].
+	// guests and unconfirmed accounts that have nothing else. Unreviewed spam only leaves the queue. 0 means never.
 	SpamRetentionDays int `cbor:"800,keyasint,omitempty"`
 	// DeleteUnreviewedSpam also deletes the spam that no person has reviewed. It needs [Format12].
 	DeleteUnreviewedSpam bool `cbor:"1240,keyasint,omitempty"`
@@ -59,7 +58,7 @@ type Site struct {
 	StaffThreads bool    `cbor:"61,keyasint,omitempty"`
 	// ImageUploads applies to the default space, to the spaces that inherit it, and to profile pictures.
 	ImageUploads bool `cbor:"220,keyasint,omitempty"`
-	// ImagesDecided is set once an operator has answered the checklist's question about images. It needs [Format11].
+	// ImagesDecided is set once an operator has answered the checklist's question about images.
 	ImagesDecided bool `cbor:"221,keyasint,omitempty"`
 
 	Queue QueueSettings `cbor:"140,keyasint,omitzero"` // read it with [Site.QueueSettings]
@@ -77,11 +76,11 @@ type Site struct {
 	// SpacePolicies has the sets of the spaces that have their own, by slug. They are stored separately.
 	SpacePolicies map[string]*PolicySet `cbor:"-"`
 
-	// StaffSecondFactor makes staff roles count only in multi-factor sessions, from [Format6] on.
+	// StaffSecondFactor makes staff roles count only in multi-factor sessions.
 	StaffSecondFactor bool `cbor:"110,keyasint,omitempty"`
 
 	SignUps SignUpSettings `cbor:"500,keyasint,omitzero"`
-	// Private makes the forum readable by members only. It needs [Format9].
+	// Private makes the forum readable by members only.
 	Private bool `cbor:"700,keyasint,omitempty"`
 
 	Categories Categories `cbor:"701,keyasint,omitempty"`
@@ -322,4 +321,18 @@ type SiteService interface {
 	Site() *Site
 	// ChangeSite applies a change and returns the new settings.
 	ChangeSite(ctx context.Context, c ChangeSite) (Site, error)
+
+	// ChangePolicies returns the set that is in force afterwards.
+	ChangePolicies(ctx context.Context, c ChangePolicies) (*PolicySet, error)
+	// PolicyVersions returns the versions of a policy that the server or a space has written, newest first.
+	PolicyVersions(ctx context.Context, space, id string) ([]Policy, error)
+
+	// Age returns the time since a majority last confirmed the settings.
+	Age() time.Duration
+	// Confirmed reports whether the settings apply to all content that the node can serve.
+	Confirmed() bool
+	// Frozen reports whether Confirmed is true only because the node receives no content.
+	Frozen() bool
+	// Await waits for a confirmation that is overdue, unless none can be expected.
+	Await(ctx context.Context)
 }

@@ -1,9 +1,6 @@
 package domain
 
-import (
-	"context"
-	"time"
-)
+import "time"
 
 // SitemapRequest selects the published posts of one part of the sitemap. Post IDs are spread evenly over the slots, so
 // a range of slots holds a predictable share of all posts.
@@ -18,12 +15,6 @@ type SitemapRequest struct {
 type SitemapEntry struct {
 	Post     ID
 	Modified time.Time // of the latest published change to the post, or its latest published comment
-}
-
-// SitemapQuery lists posts for search engines, from this node's read model.
-type SitemapQuery interface {
-	// Sitemap returns the posts ordered by ID. It reads only the posts in the part's slots.
-	Sitemap(ctx context.Context, r SitemapRequest) ([]SitemapEntry, error)
 }
 
 // ModifiedAt returns when the published revision appeared or was last edited. It ignores the time of an edit that is

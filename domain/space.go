@@ -42,21 +42,21 @@ type Space struct {
 	RetentionDays int `cbor:"8,keyasint,omitempty" json:"retentionDays,omitzero"`
 	// AutoLockDays is the age at which its threads lock. 0 means the site's setting; see also [NeverAutoLock].
 	AutoLockDays int `cbor:"18,keyasint,omitempty" json:"autoLockDays,omitzero"`
-	// Purpose and StaffThreads need [Format7]. StaffThreads lets only moderators and operators start threads.
+	// StaffThreads lets only moderators and operators start threads.
 	Purpose      Purpose `cbor:"60,keyasint,omitempty" json:"purpose,omitempty"`
 	StaffThreads bool    `cbor:"61,keyasint,omitempty" json:"staffThreads,omitzero"`
-	// ImageUploads lets members upload images, and the Moderation API store them for review. It needs [Format7].
+	// ImageUploads lets members upload images, and the Moderation API store them for review.
 	ImageUploads bool `cbor:"220,keyasint,omitempty" json:"imageUploads,omitzero"`
-	// InheritImageUploads makes the site's setting apply instead. It needs [Format8], as do Description and Order.
+	// InheritImageUploads makes the site's setting apply instead.
 	InheritImageUploads bool   `cbor:"480,keyasint,omitempty" json:"inheritImageUploads,omitzero"`
 	Description         string `cbor:"481,keyasint,omitempty" json:"description,omitempty"`
 	Order               int    `cbor:"482,keyasint,omitempty" json:"order,omitzero"` // see [CompareSpaces]
-	// Trial makes the rules evaluate external content without enforcing anything. It needs [Format7], and is changed
-	// with [Space.SetTrial]. The times are those of the current or last trial.
+	// Trial makes the rules evaluate external content without enforcing anything. It is changed with [Space.SetTrial].
+	// The times are those of the current or last trial.
 	Trial          bool      `cbor:"210,keyasint,omitempty" json:"trial,omitzero"`
 	TrialStartedAt time.Time `cbor:"211,keyasint,omitzero" json:"-"`
 	TrialEndedAt   time.Time `cbor:"212,keyasint,omitzero" json:"-"`
-	// ForbidKeyTrials keeps API keys from starting a trial. It needs [Format8].
+	// ForbidKeyTrials keeps API keys from starting a trial.
 	ForbidKeyTrials bool `cbor:"213,keyasint,omitempty" json:"forbidKeyTrials,omitzero"`
 	// TextsPerMinute limits the new items that each node accepts for the space. 0 means unlimited.
 	TextsPerMinute int `cbor:"9,keyasint,omitempty" json:"textsPerMinute,omitzero"`
@@ -71,7 +71,7 @@ type Space struct {
 	// Changed is the sequence number of the last change to the space or its rules. All spaces share one increasing
 	// sequence.
 	Changed uint64 `cbor:"12,keyasint,omitempty" json:"-"`
-	// ExportedAt is when the last complete export began, from [Format6] on.
+	// ExportedAt is when the last complete export began.
 	ExportedAt time.Time `cbor:"51,keyasint,omitzero" json:"-"`
 	// Recreated is set if a deleted space had the same slug.
 	Recreated bool `cbor:"52,keyasint,omitempty" json:"-"`
@@ -155,11 +155,6 @@ type SpaceChange struct {
 	Without        *[]string `cbor:"7,keyasint" json:"without,omitzero"`
 }
 
-// NeedsFormat8 reports whether the change has a field that older formats lack.
-func (c *SpaceChange) NeedsFormat8() bool {
-	return c.ForbidKeyTrials != nil || c.InheritImageUploads != nil || c.Description != nil || c.Order != nil
-}
-
 // ChangeSpace updates a space on behalf of one of its operators.
 type ChangeSpace struct {
 	Meta `cbor:"1,keyasint"`
@@ -169,7 +164,7 @@ type ChangeSpace struct {
 
 	Branding *BrandingChange `cbor:"25,keyasint,omitempty"`
 	Embed    *EmbedSettings  `cbor:"28,keyasint,omitempty"`
-	// ByKey reports that By is an API key. It is set from [Format8] on.
+	// ByKey reports that By is an API key.
 	ByKey bool `cbor:"213,keyasint,omitempty"`
 }
 
@@ -257,4 +252,16 @@ type SpaceService interface {
 	LapsedOperatorOf(ctx context.Context, user ID) ([]string, error)
 	// Rules returns a PluginService with the server's plugins, and the rule set, statistics and logs of one space.
 	Rules(slug string) PluginService
+
+	// MapMemberships applies the groups of an identity provider to spaces.
+	MapMemberships(ctx context.Context, c MapMemberships) error
+
+	// MarkExported sets a space's ExportedAt.
+	MarkExported(ctx context.Context, slug string, at time.Time) error
+	// DeleteSpace returns when the space is closed. Its slug is refused until its data is erased.
+	DeleteSpace(ctx context.Context, c DeleteSpace) error
+
+	// LogoImage returns the content of a space's logo, or of the site's for FirstSpace. The error is NotFound unless
+	// file names the current logo, dark logo or icon.
+	LogoImage(ctx context.Context, space, file string) ([]byte, error)
 }

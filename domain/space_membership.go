@@ -11,8 +11,8 @@ type Membership struct {
 	Roles Roles     `cbor:"2,keyasint"`
 	Since time.Time `cbor:"3,keyasint"`
 
-	// Provider names the identity provider whose groups grant more than ByHand, from [Format6] on. If it is empty, all
-	// of Roles were granted by hand.
+	// Provider names the identity provider whose groups grant more than ByHand. If it is empty, all of Roles were
+	// granted by hand.
 	Provider string `cbor:"120,keyasint,omitempty"`
 	ByHand   Roles  `cbor:"121,keyasint,omitempty"`
 	// MappedUntil is when the provider's grant expires, unless the provider confirms it again.

@@ -38,7 +38,7 @@ type ExpireItem struct {
 	Meta  `cbor:"1,keyasint"`
 	ID    ID     `cbor:"2,keyasint"`
 	Moved uint64 `cbor:"3,keyasint"` // the [Content.Moved] that the caller has examined
-	// Page deletes a published post, if it is [Post.Embedded]. It is ignored before [Format11].
+	// Page deletes a published post, if it is [Post.Embedded].
 	Page bool `cbor:"4,keyasint,omitempty"`
 }
 

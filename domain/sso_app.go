@@ -33,7 +33,7 @@ type App struct {
 	Claims    []string  `cbor:"4,keyasint,omitempty"`
 	CreatedAt time.Time `cbor:"5,keyasint"`
 	CreatedBy ID        `cbor:"6,keyasint"`
-	// Space, from [Format6] on, is the only space that the app's users can access. Empty means the whole server.
+	// Space is the only space that the app's users can access. Empty means the whole server.
 	Space string `cbor:"36,keyasint,omitempty"`
 
 	Custody Custody `cbor:"1260,keyasint,omitzero"`

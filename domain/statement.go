@@ -13,7 +13,7 @@ const (
 	RestrictionHidden   = "hidden"   // taken down until a moderator has reviewed it
 )
 
-// Values of [Statement.Source]. It is empty for decisions from before [Format6], which did not record it.
+// Values of [Statement.Source]. It is empty for decisions from before format 6, which did not record it.
 const (
 	SourceReport        = "report"         // somebody reported the content
 	SourceNotice        = "notice"         // somebody sent a notice of illegal content
@@ -22,7 +22,7 @@ const (
 	SourceSanction      = "sanction"       // the author is muted or banned
 )
 
-// DecisionBasis records how a hold, a rejection, a removal or a sanction came about, from [Format6] on.
+// DecisionBasis records how a hold, a rejection, a removal or a sanction came about.
 type DecisionBasis struct {
 	Source string `cbor:"1,keyasint,omitempty"`
 	// Published reports that readers could see the revision before the decision.
@@ -32,8 +32,6 @@ type DecisionBasis struct {
 	// Strike reports that the decision counts as a strike for as long as it stands.
 	Strike bool   `cbor:"4,keyasint,omitempty"`
 	Locale string `cbor:"5,keyasint,omitempty"` // the author's language
-
-	// The other fields exist from [Format7] on.
 
 	// Unseen reports that the server applied a moderator's decision to content that arrived after it.
 	Unseen bool `cbor:"6,keyasint,omitempty"`

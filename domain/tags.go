@@ -17,8 +17,7 @@ const (
 	TagLabelPrefix = "tag:"
 )
 
-// Tags is a post's list of normalized tags. It is a string, with a space between tags, so that the structs that contain
-// it are comparable. In JSON it is an array. Storing tags needs [Format7].
+// Tags is a post's list of normalized tags. It is a string, with a space between tags. In JSON it is an array.
 type Tags string
 
 // ParseTags normalizes tags: it converts them to lowercase, joins the words of each with hyphens, and drops a leading
@@ -61,7 +60,7 @@ const (
 	zeroWidthNonJoiner = '\u200c' // part of ordinary Persian spelling
 	zeroWidthJoiner    = '\u200d' // forms the conjuncts of Sinhala and other Indic scripts, next to a mark
 	// tagJoiners occur inside ordinary words: the dot, the apostrophe, the Catalan and the Japanese middle dot, the
-	// Hebrew geresh and gershayim, and the Tibetan tsheg. Storing them needs [Format8].
+	// Hebrew geresh and gershayim, and the Tibetan tsheg.
 	tagJoiners = ".'\u00b7\u30fb\u05f3\u05f4\u0f0b\u200d"
 )
 
@@ -121,9 +120,8 @@ func hasTag(list []string, tag string) bool {
 // List returns the tags in order.
 func (t Tags) List() []string { return strings.Fields(string(t)) }
 
-// Check returns an error unless the tags are normalized, and a cluster in this format can store them. It accepts what
-// [ParseTags] has returned in any release.
-func (t Tags) Check(format int) error {
+// Check returns an error unless the tags are normalized. It accepts what [ParseTags] has returned in any release.
+func (t Tags) Check() error {
 	if t == "" {
 		return nil
 	}
@@ -140,9 +138,6 @@ func (t Tags) Check(format int) error {
 		}
 	}
 
-	if strings.ContainsAny(string(t), tagJoiners) {
-		return nil
-	}
 	return nil
 }
 

@@ -29,14 +29,14 @@ func TestParseTags(t *testing.T) {
 		{"\u3164", "", Invalid}, // an invisible letter
 	} {
 		got, err := ParseTags(strings.Split(tc.in, ",")...)
-		if got != tc.want || KindOf(err) != tc.kind || got.Check(Format8) != nil {
+		if got != tc.want || KindOf(err) != tc.kind || got.Check() != nil {
 			t.Errorf("%q: got %q, %v; want %q", tc.in, got, err, tc.want)
 		}
 	}
-	if Tags("help").Check(Format6) == nil || Tags("Help").Check(Format7) == nil || Tags("a.b").Check(Format7) == nil {
+	if Tags("help").Check() == nil || Tags("Help").Check() == nil || Tags("a.b").Check() == nil {
 		t.Error("Check accepts tags that cannot be stored")
 	}
-	if err := Tags("οδοσ οδος straße strasse red-#blue").Check(Format7); err != nil {
+	if err := Tags("οδοσ οδος straße strasse red-#blue").Check(); err != nil {
 		t.Errorf("Check refuses tags of an earlier release: %v", err)
 	}
 }
@@ -47,8 +47,8 @@ func FuzzParseTags(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, name string) {
 		tags, err := ParseTags(name)
-		if again, _ := ParseTags(tags.List()...); err == nil && (again != tags || tags.Check(Format8) != nil) {
-			t.Errorf("%q becomes %q and then %q: %v", name, tags, again, tags.Check(Format8))
+		if again, _ := ParseTags(tags.List()...); err == nil && (again != tags || tags.Check() != nil) {
+			t.Errorf("%q becomes %q and then %q: %v", name, tags, again, tags.Check())
 		}
 	})
 }

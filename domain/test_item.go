@@ -31,12 +31,11 @@ type TestItem struct {
 	AltTexts   []string          `json:"altTexts,omitempty"` // in the order of Images
 	Author     TestAuthor        `json:"author,omitzero"`
 
-	// Category, Topic and UnfamiliarScript need [Format10].
 	Category         string    `json:"category,omitzero"` // a slug
 	Topic            TestTopic `json:"topic,omitzero"`
 	UnfamiliarScript bool      `json:"unfamiliarScript,omitzero"`
 
-	// NewDomains and UnfamiliarTopic need [Format11]. Without NewDomains, only well-known domains are familiar.
+	// Without NewDomains, only well-known domains are familiar.
 	NewDomains      *uint32 `json:"newDomains,omitzero"`
 	UnfamiliarTopic bool    `json:"unfamiliarTopic,omitzero"`
 
@@ -93,12 +92,11 @@ type TestAuthor struct {
 	ChallengePassed *bool             `json:"challengePassed,omitzero"`
 	Labels          []string          `json:"labels,omitempty"`
 
-	// OnProbation and Vouched are as in [Signals], and need [Format10].
+	// OnProbation and Vouched are as in [Signals].
 	OnProbation bool `json:"onProbation,omitzero"`
 	Vouched     bool `json:"vouched,omitzero"`
 
-	// AsString selects the string form. Before [Format9], golden tests have only that, and builder rules only the
-	// object.
+	// AsString selects the string form. Older golden tests have only that, and older builder rules only the object.
 	AsString bool `json:"-"`
 }
 
@@ -130,7 +128,7 @@ type TestTopic struct {
 	ID       ID    `json:"id,omitzero"`
 	ByAuthor *bool `json:"byAuthor,omitzero"`
 	Tags     Tags  `json:"tags,omitzero"`
-	// AgeHours needs [Format11]. Without it, the topic was started at the time in its ID.
+	// Without it, the topic was started at the time in its ID.
 	AgeHours float64 `json:"ageHours,omitzero"`
 	// Unknown says that neither the topic nor the category was recorded, as for old evidence.
 	Unknown bool `json:"unknown,omitzero"`

@@ -30,11 +30,3 @@ func (f *TextFormat) UnmarshalText(text []byte) error {
 	}
 	return InvalidField("format", "The format must be text or markdown.")
 }
-
-// Check returns a Conflict error if the given cluster format does not support the text format.
-func (f TextFormat) Check(cluster int) error {
-	if f == PlainText {
-		return nil
-	}
-	return nil
-}

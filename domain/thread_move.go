@@ -9,8 +9,8 @@ import (
 // MaxMovedComments is the size of the largest thread that can be moved. One Raft entry has an event for each comment.
 const MaxMovedComments = 10_000
 
-// MovePost moves a thread to another space. It needs [Format7] and a moderator of From. The caller checks that they also
-// moderate To, that no page is linked to the thread, and that no other thread is merged into it.
+// MovePost moves a thread to another space. It needs a moderator of From. The caller checks that they also moderate To,
+// that no page is linked to the thread, and that no other thread is merged into it.
 type MovePost struct {
 	Meta `cbor:"1,keyasint"`
 	By   Principal `cbor:"2,keyasint"`
@@ -21,12 +21,12 @@ type MovePost struct {
 	Category string `cbor:"6,keyasint,omitempty"`
 }
 
-// Relocation describes the moves of a post, from [Format8] on.
+// Relocation describes the moves of a post.
 type Relocation struct {
 	At     time.Time `cbor:"1,keyasint"`           // of the last move
 	Notify bool      `cbor:"2,keyasint,omitempty"` // the author is notified of the last move
 	Former string    `cbor:"3,keyasint,omitempty"` // the slugs of all earlier spaces, each followed by a comma
-	// Request is the author's last change of the category, from [Format10] on. A moderator's move clears it.
+	// Request is the author's last change of the category. A moderator's move clears it.
 	Request CategoryRequest `cbor:"4,keyasint,omitzero"`
 }
 
@@ -43,7 +43,7 @@ func (r *Relocation) Record(from string, at time.Time) {
 	}
 }
 
-// EvThreadMoved is emitted by the posts service from [Format8] on. Moderation relays it to the hooks service.
+// EvThreadMoved is emitted by the posts service. Moderation relays it to the hooks service.
 const EvThreadMoved EventType = 471
 
 // ThreadMoved announces a move to the author and to webhooks. It follows the [PostEdited] that has the new space.

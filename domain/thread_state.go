@@ -101,13 +101,13 @@ func (s ThreadState) Apply(a ThreadAction, at time.Time) ThreadState {
 	return s
 }
 
-// ChangeThread locks, unlocks, pins or unpins a thread. It needs [Format6] and a moderator of the post's space.
+// ChangeThread locks, unlocks, pins or unpins a thread. It needs a moderator of the post's space.
 type ChangeThread struct {
 	Meta   `cbor:"1,keyasint"`
 	By     Principal    `cbor:"2,keyasint"`
 	Post   PostRef      `cbor:"3,keyasint"`
 	Action ThreadAction `cbor:"4,keyasint"`
-	// Imported marks a change that comes from an import, and causes no webhook event. It needs [Format7].
+	// Imported marks a change that comes from an import, and causes no webhook event.
 	Imported bool `cbor:"190,keyasint,omitempty"`
 }
 

@@ -128,15 +128,15 @@ type Ticket struct {
 	// Policy is the policy that the reporters or the rule cited, and DecidedPolicy the one that the rejection cites.
 	Policy        PolicyRef `cbor:"160,keyasint,omitzero"`
 	DecidedPolicy PolicyRef `cbor:"161,keyasint,omitzero"`
-	// Result is set while a report is closed, from [Format9] on. CorrectedAt is when it last changed after the closing.
+	// Result is set while a report is closed. CorrectedAt is when it last changed after the closing.
 	Result      ReportResult `cbor:"540,keyasint,omitzero"`
 	CorrectedAt time.Time    `cbor:"541,keyasint,omitzero"`
 	// RemovedPart marks a closed ticket that only records a [ProfileRemoval]. RemovalSource is its [Statement.Source].
 	RemovedPart   OutcomeDetail `cbor:"542,keyasint,omitempty"`
 	RemovalSource string        `cbor:"543,keyasint,omitempty"`
-	// Ranked is the stored rank, from [Format6] on. Read it with [Ticket.Rank].
+	// Ranked is the stored rank. Read it with [Ticket.Rank].
 	Ranked TicketRank `cbor:"140,keyasint,omitzero"`
-	// StoredCause is set for held content from [Format10] on. Read it with [Ticket.HoldCause].
+	// StoredCause is set for held content. Read it with [Ticket.HoldCause].
 	StoredCause HoldCause `cbor:"860,keyasint,omitempty"`
 	// Tally counts the credible ones among Reporters.
 	Tally ReportTally `cbor:"141,keyasint,omitzero"`
@@ -150,8 +150,7 @@ type Ticket struct {
 	// OriginBy is the moderator whose decision is appealed, if it was a sanction, or a raid ticket that may be stored
 	// in another shard.
 	OriginBy ID `cbor:"40,keyasint,omitzero"`
-	// Caller marks a closed ticket that only records the decision of a moderator in the caller's own system. It exists
-	// from [Format7] on.
+	// Caller marks a closed ticket that only records the decision of a moderator in the caller's own system.
 	Caller bool `cbor:"210,keyasint,omitempty"`
 	// Notices counts the legal notices that have joined a report, and NoticedAt is when the last one did.
 	Notices        uint32    `cbor:"510,keyasint,omitempty"`
@@ -229,11 +228,11 @@ type OpenTicket struct {
 	Space   string       `cbor:"13,keyasint,omitempty"` // the item's space, or the space that a support request is for
 	// Policy is the policy that a report cites; see [PolicySet.Cite].
 	Policy PolicyRef `cbor:"160,keyasint,omitzero"`
-	// Sanction is what an appeal is against, in place of an item. From Format6 on.
+	// Sanction is what an appeal is against, in place of an item.
 	Sanction ID `cbor:"150,keyasint,omitzero"`
 	// OriginBy is the moderator who decided Origin.
 	OriginBy ID `cbor:"25,keyasint,omitzero"`
-	// Reported is the version that a report is about. It is stored from [Format8] on.
+	// Reported is the version that a report is about.
 	Reported *ReportedVersion `cbor:"26,keyasint,omitempty"`
 	// Context is the conversation around reported external content.
 	Context *Conversation `cbor:"740,keyasint,omitempty"`
@@ -254,8 +253,8 @@ type DecideTicket struct {
 	IfMatch uint64    `cbor:"6,keyasint"` // AnyMatch: no check
 
 	Policy PolicyRef `cbor:"160,keyasint,omitzero"` // the policy that a rejection cites
-	// OnlyOperator says that By is the server's only active operator. From [Format9] on, they can decide the appeal
-	// against a sanction on themselves, which nobody else could lift.
+	// OnlyOperator says that By is the server's only active operator. They can decide the appeal against a sanction on
+	// themselves, which nobody else could lift.
 	OnlyOperator bool `cbor:"560,keyasint,omitempty"`
 	// Removal is as in [OpenTicket].
 	Removal *Decision `cbor:"1230,keyasint,omitempty"`
@@ -308,4 +307,11 @@ type TicketService interface {
 	Case(ctx context.Context, id ID) (TicketCase, error)
 	// Ticket returns a ticket. The caller must check access.
 	Ticket(ctx context.Context, id ID) (Ticket, error)
+
+	// RestoreSignUp does not notify the applicant. The caller checks permissions.
+	RestoreSignUp(ctx context.Context, c RestoreSignUp) error
+
+	// SeparateCopy takes one copy out of an open raid ticket. The copy stays held, and gets a ticket of its own.
+	SeparateCopy(ctx context.Context, m Meta, by Principal, ticket, subject ID) (
+		TicketChange, error)
 }

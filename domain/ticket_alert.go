@@ -1,6 +1,6 @@
 package domain
 
-// EvTicketAlert is emitted by the tickets service from [Format9] on. The moderation service forwards it to hooks.
+// EvTicketAlert is emitted by the tickets service. The moderation service forwards it to hooks.
 const EvTicketAlert EventType = 510
 
 // A TicketAlert says that a ticket has opened or has become urgent. It is sent to systems that erasure cannot reach, so

@@ -96,7 +96,7 @@ func (r TicketRank) Outranks(other TicketRank) bool {
 	return r.Priority > other.Priority || (r.Priority == other.Priority && other.Unverified && !r.Unverified)
 }
 
-// Rank returns the ticket's rank. For a ticket from before [Format6], it is derived from the other fields. The read
+// Rank returns the ticket's rank. For a ticket from before format 6, it is derived from the other fields. The read
 // model indexes the result, so a change to this derivation needs a new read model format.
 func (t Ticket) Rank() TicketRank {
 	r := TicketRank{Priority: PriorityNormal, Since: t.CreatedAt}
@@ -124,7 +124,7 @@ func (t Ticket) Rank() TicketRank {
 // EvReportPrioritized is the type of [ReportPrioritized].
 const EvReportPrioritized EventType = 64
 
-// ReportPrioritized says that a rule asks for a priority because of the reports in a ticket. It needs [Format10].
+// ReportPrioritized says that a rule asks for a priority because of the reports in a ticket.
 type ReportPrioritized struct {
 	Ticket   ID             `cbor:"1,keyasint"`
 	Priority TicketPriority `cbor:"2,keyasint"`

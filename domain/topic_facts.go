@@ -3,7 +3,7 @@ package domain
 import "time"
 
 // TopicFacts tell rules where a post or a comment was written. The topic is the post that opens the thread, so after a
-// merge it is the one that the others were merged into. They exist from [Format10] on, and are immutable.
+// merge it is the one that the others were merged into. They exist, and are immutable.
 //
 // They are stored with other authors' evidence, so they have neither the topic's text nor its author.
 type TopicFacts struct {
@@ -15,13 +15,12 @@ type TopicFacts struct {
 	ByAuthor bool `cbor:"3,keyasint,omitempty"`
 	// Tags are those of the published revision.
 	Tags Tags `cbor:"4,keyasint,omitempty"`
-	// Started is when an imported topic was created, in Unix milliseconds. The IDs of other topics have that time. It
-	// exists from [Format11] on.
+	// Started is when an imported topic was created, in Unix milliseconds. The IDs of other topics have that time.
 	Started int64 `cbor:"1110,keyasint,omitempty"`
 }
 
-// Dated returns the facts with the creation time of their topic, if its ID lacks that and the format can store it.
-func (f *TopicFacts) Dated(topic *Post, format int) *TopicFacts {
+// Dated returns the facts with the creation time of their topic, if its ID lacks that.
+func (f *TopicFacts) Dated(topic *Post) *TopicFacts {
 	if !topic.ID.Timeless() {
 		return f
 	}
@@ -47,7 +46,7 @@ func (p *Post) FactsFor(post, author ID, deleted Categories) *TopicFacts {
 }
 
 // Topic returns the facts about the item's topic, always with an ID. A post that is its own topic has the tags with
-// which it would be published. known is false for external content, and for evidence from before [Format10].
+// which it would be published. known is false for external content, and for evidence from before format 10.
 func (it *Item) Topic() (facts TopicFacts, known bool) {
 	if it.Signals == nil || it.Signals.Topic == nil {
 		return facts, false

@@ -17,7 +17,7 @@ const (
 	MaxReportNote       = 5_000 // characters
 )
 
-// A MonthlyCount is a total that names nobody, and so outlives erasure and retention. Totals exist from [Format8] on.
+// A MonthlyCount is a total that names nobody, and so outlives erasure and retention.
 type MonthlyCount struct {
 	Month string    `cbor:"1,keyasint"`
 	Name  string    `cbor:"2,keyasint"` // a section and a row, such as "notices/removed"

@@ -1,9 +1,6 @@
 package domain
 
-import (
-	"context"
-	"time"
-)
+import "time"
 
 // TrialAgreementRate is the share of a trial's agreements that get a blind review, in parts per million.
 const TrialAgreementRate = 50_000
@@ -12,7 +9,7 @@ const TrialAgreementRate = 50_000
 const TrialReviews = 20
 
 // A TrialEntry enters external content into a trial, in which the rules run beside the caller's current filter, the
-// incumbent, and enforce nothing. Trials need [Format7].
+// incumbent, and enforce nothing.
 type TrialEntry struct {
 	Trial int64 `cbor:"1,keyasint"` // see [Space.TrialID]
 	// Incumbent is ActionNone if the caller sent no verdict. The content is then allowed, and not compared.
@@ -80,7 +77,7 @@ func (s *Space) SetTrial(on bool, at time.Time) {
 // EvTrialStarted is the type of [TrialStarted].
 const EvTrialStarted EventType = 109
 
-// TrialStarted says that an API key has started a trial. It needs [Format8].
+// TrialStarted says that an API key has started a trial.
 type TrialStarted struct {
 	Space string `cbor:"1,keyasint"`
 	Key   string `cbor:"2,keyasint"` // its name
@@ -143,10 +140,3 @@ type TrialResults struct {
 
 // MaxTrialExamples limits each kind of example in [TrialResults].
 const MaxTrialExamples = 5
-
-// TrialService reads the results of trials. Their samples are reviewed through [QualityService].
-type TrialService interface {
-	// TrialResults returns the results of the trial that began at the space's TrialStartedAt. From [Format8] on, they
-	// outlast later trials.
-	TrialResults(ctx context.Context, space *Space, now time.Time) (TrialResults, error)
-}

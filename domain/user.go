@@ -76,31 +76,30 @@ type User struct {
 	Wish       NameWish   `cbor:"10,keyasint,omitzero"` // a requested name that awaits approval
 	// Renamed is set while the user has a name that a moderator assigned. Their next name then needs approval.
 	Renamed bool `cbor:"11,keyasint,omitempty"`
-	// Handle is unique. It is empty before [Format6], and after the account was deleted.
+	// Handle is unique. It is empty until an old account gets one, and after the account was deleted.
 	Handle string `cbor:"12,keyasint,omitempty"`
-	// Bio is the plain text on the profile, from [Format7] on.
+	// Bio is the plain text on the profile.
 	Bio string `cbor:"13,keyasint,omitempty"`
-	// Emails says which notifications are emailed, from [Format6] on.
+	// Emails says which notifications are emailed.
 	Emails EmailSettings `cbor:"26,keyasint,omitzero"`
 	// Guest marks the account behind a guest's comments. It has no handle, mailbox or password.
 	Guest bool `cbor:"41,keyasint,omitempty"`
-	// Methods are those of AuthTOTP, AuthPasskey and AuthOIDC that the account has enrolled, from [Format6] on. If one is
-	// a second factor, every sign-in must be multi-factor.
+	// Methods are those of AuthTOTP, AuthPasskey and AuthOIDC that the account has enrolled. If one is a second factor,
+	// every sign-in must be multi-factor.
 	Methods AuthMethods `cbor:"105,keyasint,omitempty"`
-	// Picture is the upload that everybody sees as the profile picture. It and the next two fields need [Format7].
+	// Picture is the upload that everybody sees as the profile picture.
 	Picture        ID             `cbor:"250,keyasint,omitzero"`
 	PendingPicture PendingPicture `cbor:"251,keyasint,omitzero"`
 	// PictureRefused is set after a moderator removed or rejected a picture, so that the next one needs approval.
-	PictureRefused bool `cbor:"252,keyasint,omitempty"`
-	// Removals is set from [Format8] on.
-	Removals ProfileRemovals `cbor:"230,keyasint,omitzero"`
+	PictureRefused bool            `cbor:"252,keyasint,omitempty"`
+	Removals       ProfileRemovals `cbor:"230,keyasint,omitzero"`
 	// BioReview is zero unless the latest bio was held.
 	BioReview BioReview `cbor:"231,keyasint,omitzero"`
 	Promotion Promotion `cbor:"232,keyasint,omitzero"`
-	// SignUpReview is zero unless the sign-up needed approval. It and Challenge are set from [Format8] on.
+	// SignUpReview is zero unless the sign-up needed approval.
 	SignUpReview SignUpReview `cbor:"500,keyasint,omitzero"`
 	Challenge    Answer       `cbor:"501,keyasint,omitempty"` // see [Application]
-	// Erasure is the content that a background job has yet to delete, from [Format11] on. Only a deleted account has it.
+	// Erasure is the content that a background job has yet to delete. Only a deleted account has it.
 	Erasure ContentErasure `cbor:"1100,keyasint,omitzero"`
 	// ImagesKept says that the posts and comments of a deleted account still have their images. An account that was
 	// deleted before [Format12] has lost them.
@@ -117,7 +116,6 @@ type ProfileRemovals struct {
 	Bio     time.Time `cbor:"2,keyasint,omitzero"`
 	Picture time.Time `cbor:"3,keyasint,omitzero"`
 
-	// The records of those removals exist from [Format9] on.
 	NameRecord    *ProfileRemoval `cbor:"4,keyasint,omitempty"`
 	BioRecord     *ProfileRemoval `cbor:"5,keyasint,omitempty"`
 	PictureRecord *ProfileRemoval `cbor:"6,keyasint,omitempty"`
@@ -256,13 +254,13 @@ type SignUp struct {
 	// Discreet prevents account enumeration. If the address is taken, the command returns the zero User instead of
 	// Conflict. It still commits a write, so that the response time reveals nothing.
 	Discreet bool `cbor:"9,keyasint,omitempty"`
-	// ImportID is the [Import] that creates the account, from Format6 on. It may be zero.
+	// ImportID is the [Import] that creates the account. It may be zero.
 	ImportID ID `cbor:"44,keyasint,omitzero"`
-	// Handle is the handle that the user has chosen, from [Format6] on. If it is empty, one is derived from Name.
+	// Handle is the handle that the user has chosen. If it is empty, one is derived from Name.
 	Handle string `cbor:"10,keyasint,omitempty"`
 	// Language is the language of the account's notification emails, a BCP 47 tag. Empty means the site's.
 	Language string `cbor:"24,keyasint,omitempty"`
-	// Guest creates a guest's account, from [Format6] on.
+	// Guest creates a guest's account.
 	Guest bool `cbor:"39,keyasint,omitempty"`
 
 	Application Application `cbor:"500,keyasint,omitzero"`
@@ -299,7 +297,6 @@ type UserService interface {
 	SetRoles(ctx context.Context, c SetRoles) (User, error)
 	SetName(ctx context.Context, c SetName) (User, error)
 	SetDisabled(ctx context.Context, c SetDisabled) (User, error)
-	// Suspend, GiveName, WishName and StartHandover return Conflict before [PeopleFormat].
 	Suspend(ctx context.Context, c Suspend) (User, error)
 	GiveName(ctx context.Context, c GiveName) (User, error)
 	WishName(ctx context.Context, c WishName) (User, error)
@@ -343,8 +340,14 @@ type UserService interface {
 	// ReadNotices advances the user's read marker for notifications.
 	ReadNotices(ctx context.Context, c ReadNotices) (Position, error)
 
-	// KeepMail stores an email until it is sent. It returns Conflict if the cluster format does not support the queue.
+	// KeepMail stores an email until it is sent.
 	KeepMail(ctx context.Context, c KeepMail) error
 	// Mails returns the queued emails that are due by the given time, oldest first. The service limits their number.
 	Mails(ctx context.Context, by time.Time) ([]Mail, error)
+
+	// DeleteAccount is Forbidden unless by is a server operator, and Conflict for an account of the server's staff.
+	DeleteAccount(ctx context.Context, by Principal, cmd RemoveUser) (User, error)
+
+	// NotePromotion notifies a new moderator.
+	NotePromotion(ctx context.Context, c NotePromotion) (User, error)
 }

@@ -22,13 +22,13 @@ type Verdict struct {
 	// Author and Subject are set if the verdict may quote the content, so that an erasure finds stored replies.
 	Author  ID `cbor:"170,keyasint,omitzero"`
 	Subject ID `cbor:"171,keyasint,omitzero"`
-	// ModelCheck is set if the verdict of a stateless check still needs the local model. It exists from [Format7] on.
+	// ModelCheck is set if the verdict of a stateless check still needs the local model.
 	ModelCheck *ModelCheck `cbor:"180,keyasint,omitempty"`
 	// ModelResult replaces ModelCheck once the model was asked. See [ModelAnswer.Result].
 	ModelResult string `cbor:"-"`
 	// Trial means that Action is the incumbent's. The verdict then says nothing about what the rules found.
 	Trial bool `cbor:"210,keyasint,omitempty"`
-	// Messages are what rules tell the author of published content. They exist from [Format9] on.
+	// Messages are what rules tell the author of published content.
 	Messages []string `cbor:"710,keyasint,omitempty"`
 }
 

@@ -1,14 +1,5 @@
 package domain
 
-import "context"
-
-// A ReplicaVerifier compares the replicas of a shard at one log index. It changes no data.
-type ReplicaVerifier interface {
-	// VerifyShard starts a comparison, or reports on the one that q.ID names. It returns within seconds, so the caller
-	// repeats it with the result's ID, on any node, while the state is [VerificationRunning]. An unknown shard is NotFound.
-	VerifyShard(ctx context.Context, q VerifyShard) (ShardVerification, error)
-}
-
 // VerifyShard selects a comparison of replicas.
 type VerifyShard struct {
 	Service string `json:"service"`
@@ -47,6 +38,5 @@ type ReplicaHash struct {
 	Bytes uint64 `cbor:"3,keyasint,omitempty" json:"bytes"`          // hashed so far
 	Hash  string `cbor:"4,keyasint,omitempty" json:"hash,omitempty"` // hexadecimal; empty until it is complete
 	Error string `cbor:"5,keyasint,omitempty" json:"error,omitempty"`
-	// Skipped means that the node runs a release that cannot hash its replicas.
-	Skipped bool `cbor:"6,keyasint,omitempty" json:"skipped,omitempty"`
+	// Key 6 must not be reused.
 }

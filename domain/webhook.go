@@ -52,8 +52,8 @@ type Webhook struct {
 	// NeedsSecret means that the secret was lost in a restore. Nothing is sent until it is rotated. A chat webhook
 	// has lost its URL, and needs a new one.
 	NeedsSecret bool `cbor:"14,keyasint,omitempty" json:"needsSecret,omitzero"`
-	// Deletions means that an empty Events includes the types of Format6. It is set for webhooks created from then on,
-	// so that an upgrade sends no new type of event to an existing receiver.
+	// Deletions means that an empty Events also includes the types beyond [IsOriginalEvent]. It is set for webhooks
+	// created from then on, so that an upgrade sends no new type of event to an existing receiver.
 	Deletions bool `cbor:"15,keyasint,omitempty" json:"-"`
 	// Format is set for a chat webhook, whose URL is a credential. SealedURL then holds the encrypted URL, and URL has
 	// only the scheme and the host.
@@ -188,7 +188,7 @@ type ListWebhookEvents struct {
 
 // WebhookService owns webhooks and their events. Changes require an operator, and an API key that is restricted to a
 // space can change only that space's webhooks; other callers get Forbidden. Its methods return NotFound for an unknown
-// webhook, and Conflict before [WebhookFormat].
+// webhook.
 type WebhookService interface {
 	SetWebhook(ctx context.Context, c SetWebhook) (Webhook, error)
 	// RotateWebhook gives a webhook a new secret. The previous secret also signs deliveries for [WebhookOverlap].

@@ -6,7 +6,7 @@ import (
 )
 
 // A ChatFormat makes a webhook post short messages to a chat service instead of signed CloudEvents. The zero value is
-// an ordinary webhook. Chat webhooks need [Format9].
+// an ordinary webhook.
 type ChatFormat string
 
 // The chat formats.
@@ -62,7 +62,7 @@ type AnnounceProblem struct {
 	Solved bool `cbor:"4,keyasint,omitempty"`
 	// Retry means that an earlier command had the same message, so only chats get it again.
 	Retry bool `cbor:"5,keyasint,omitempty"`
-	// ChatMessage is the translation of Message that chats get, from [Format10] on. It is optional.
+	// ChatMessage is the translation of Message that chats get. It is optional.
 	ChatMessage string `cbor:"6,keyasint,omitempty"`
 }
 
@@ -70,6 +70,6 @@ type AnnounceProblem struct {
 type ServerProblem struct {
 	Check   string `cbor:"1,keyasint" json:"check"`
 	Message string `cbor:"2,keyasint" json:"message"`
-	// Solved marks an all-clear in the queue of a chat. It needs [Format10].
+	// Solved marks an all-clear in the queue of a chat.
 	Solved bool `cbor:"3,keyasint,omitempty" json:"-"`
 }

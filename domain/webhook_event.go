@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"slices"
 	"strings"
 	"time"
 )
@@ -12,7 +13,7 @@ const (
 	HookItemAppealed     = "item.appealed"     // an item's author appealed
 	HookItemReported     = "item.reported"     // a user reported an item
 	HookItemEdited       = "item.edited"       // a moderator edited an item
-	HookItemDeleted      = "item.deleted"      // a post, comment or external item was deleted; from Format6 on
+	HookItemDeleted      = "item.deleted"      // a post, comment or external item was deleted
 	HookAccountSuspended = "account.suspended" // a moderator suspended a user
 	HookAccountRestored  = "account.restored"  // a moderator lifted a suspension early
 	HookRuleChanged      = "rule.changed"      // a rule's version was activated, deactivated or reconfigured
@@ -20,7 +21,7 @@ const (
 	HookTest             = "webhook.test"      // an operator sent a test event
 )
 
-// Types of events about what moderators do with threads, from Format6 on.
+// Types of events about what moderators do with threads.
 const (
 	HookThreadLocked   = "thread.locked"
 	HookThreadUnlocked = "thread.unlocked"
@@ -28,13 +29,13 @@ const (
 	HookThreadUnpinned = "thread.unpinned"
 )
 
-// HookThreadMoved says that a moderator moved a thread to another space, from Format8 on.
+// HookThreadMoved says that a moderator moved a thread to another space.
 const HookThreadMoved = "thread.moved"
 
-// HookAuthorErased says that an external author was erased, from Format6 on.
+// HookAuthorErased says that an external author was erased.
 const HookAuthorErased = "author.erased"
 
-// Types of events that a webhook receives only if it lists them, from Format9 on.
+// Types of events that a webhook receives only if it lists them.
 const (
 	HookTicketOpened  = "ticket.opened"  // a ticket was opened, or its opener reopened it
 	HookTicketUrgent  = "ticket.urgent"  // a ticket was opened as urgent, became urgent, or was escalated
@@ -57,19 +58,10 @@ func WebhookEventTypes() []string {
 		HookNoticeDecided, HookTicketOpened, HookTicketUrgent, HookServerProblem)
 }
 
-// WebhookEventFormat returns the cluster format that introduced an event type.
-func WebhookEventFormat(event string) int {
-	if IsOptInEvent(event) {
-		return Format9
-	}
-	if event == HookThreadMoved || event == HookNoticeDecided {
-		return Format8
-	}
-	if event == HookItemDeleted || event == HookAuthorErased || strings.HasPrefix(event, "thread.") ||
-		strings.HasPrefix(event, "sanction.") {
-		return Format6
-	}
-	return WebhookFormat
+// IsOriginalEvent reports whether the first release with webhooks could send an event type. A webhook from that release
+// gets no other type unless it names it.
+func IsOriginalEvent(event string) bool {
+	return event == HookTest || slices.Contains(WebhookEvents[:], event)
 }
 
 // IsSpaceEvent reports whether a space's webhook can subscribe to an event type.
@@ -99,9 +91,9 @@ type WebhookEvent struct {
 	Version  string    `cbor:"17,keyasint,omitempty"`
 	State    string    `cbor:"18,keyasint,omitempty"` // the plugin version's state
 	Spooled  time.Time `cbor:"19,keyasint,omitzero"`  // when the event was queued; never decreases
-	// Caller reports that the caller's own system made the decision, from Format7 on.
+	// Caller reports that the caller's own system made the decision.
 	Caller bool `cbor:"210,keyasint,omitempty"`
-	// Statement is the statement of reasons for a restriction, from Format6 on.
+	// Statement is the statement of reasons for a restriction.
 	Statement *Statement `cbor:"160,keyasint,omitempty"`
 	// Sanction is the one that the event is about.
 	Sanction     ID           `cbor:"150,keyasint,omitzero"`

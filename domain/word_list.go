@@ -5,10 +5,6 @@ import (
 	"strings"
 )
 
-// ListsFormat introduced long lists, which are stored separately from rules. Earlier releases reject a configuration
-// that references one.
-const ListsFormat = 5
-
 // MaxList limits the size of one long list, in bytes.
 const MaxList = 8 << 20
 

@@ -23,7 +23,7 @@ func FuzzRequest(f *testing.F) {
 	f.Add([]byte("POST /api/posts HTTP/1.1\r\nHost: bench\r\nOrigin: null\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 5\r\n\r\n--x--"))
 	g, _ := benchGateway(f)
 	g.edge.Services.RuleEditor = noRevisions{}
-	g.edge.Services.TopicCounts = noTopics{}
+	g.edge.Services.Forum = noTopics{}
 
 	// These seeds fail if a public route needs a service that has no fake. A stream needs a real connection.
 	for _, r := range routetable.Load() {

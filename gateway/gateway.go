@@ -52,10 +52,6 @@ type (
 	Backup = edge.Backup
 	// AnalyzeKey is a key for the Perspective API.
 	AnalyzeKey = edge.AnalyzeKey
-	// Programs manages API keys.
-	Programs = edge.Programs
-	// Apps manages single sign-on (SSO) apps, which sign their users in with a signed JWT.
-	Apps = edge.Apps
 )
 
 // SetupPath is the path of the page that creates the first operator. The page accepts the one-time setup token in the
@@ -87,8 +83,15 @@ type Gateway struct {
 }
 
 // New creates a gateway without starting it; call [Gateway.Serve] to accept requests. It returns an error if the
-// configuration is invalid, or if the secret of k is shorter than 32 bytes.
+// configuration is invalid, a service is missing, or the secret of k is shorter than 32 bytes.
 func New(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, error) {
+	if err := s.Check(); err != nil {
+		return nil, err
+	}
+	return assemble(c, s, k, h, log)
+}
+
+func assemble(c Config, s Services, k Keys, h Health, log *slog.Logger) (*Gateway, error) {
 	if err := c.Complete(); err != nil {
 		return nil, err
 	}

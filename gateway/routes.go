@@ -4,6 +4,7 @@ import (
 	"log/slog"
 	"slices"
 
+	"ticketing/domain"
 	"ticketing/gateway/account"
 	"ticketing/gateway/adapters"
 	"ticketing/gateway/audit"
@@ -121,9 +122,11 @@ func OpenAPI() ([]byte, error) {
 
 // newOffline returns a gateway that has a route table but no services. It must not serve requests.
 func newOffline() (*Gateway, error) {
-	return New(Config{Dev: true}, Services{}, offlineKeys{}, nil, slog.New(slog.DiscardHandler))
+	return assemble(Config{Dev: true}, Services{}, offlineKeys{}, nil, slog.New(slog.DiscardHandler))
 }
 
 type offlineKeys struct{ Keys }
 
 func (offlineKeys) Secret() []byte { return make([]byte, 32) }
+
+func (offlineKeys) RestoredKey(domain.DurableKey) []byte { return nil }

@@ -27,7 +27,7 @@ func TestSitemapBecomesAnIndex(t *testing.T) {
 	for posts, parts := range map[uint64]int{1000: 0, 1001: 2, 50_000: 64, 1 << 40: domain.Slots} {
 		s := newSite(t)
 		large := largeSite{s.g.edge.Services.Query, posts}
-		s.g.edge.Services.Query, s.g.edge.Services.Sitemap = large, large
+		s.g.edge.Services.Query, s.g.edge.Services.Forum = large, large
 		body := string(s.anonymous().do("GET", "/sitemap.xml", "").want(200).Body)
 		if n := strings.Count(body, "<sitemap>"); n != parts || strings.Contains(body, "<sitemapindex") != (parts > 0) {
 			t.Errorf("%d posts: %d parts, want %d: %.300s", posts, n, parts, body)

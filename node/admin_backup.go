@@ -3,7 +3,6 @@ package node
 import (
 	"context"
 	"crypto/rand"
-	"errors"
 	"io"
 	mathrand "math/rand/v2"
 	"net/http"
@@ -22,10 +21,6 @@ const (
 
 const archiveType = "application/x-tar"
 
-// errEarlierRelease means that the server has answered with the cluster status, as it does for any unknown path.
-var errEarlierRelease = errors.New("the running server is an earlier release, which needs a sign-in for this; " +
-	"run ticketing login")
-
 // finalized is the response to finalizePath.
 type finalized struct {
 	Format int `json:"finalizedFormat"`
@@ -37,8 +32,7 @@ func (n *Node) routeUpgrade(routes *http.ServeMux) {
 	routes.Handle("POST "+finalizePath, n.adminAction(n.finalizeUpgrade))
 }
 
-// localAudit returns the metadata of a command that carries the audit record of an action on the admin socket. Its
-// Audit is nil if the cluster format has no audit log.
+// localAudit returns the metadata of a command that carries the audit record of an action on the admin socket.
 func (n *Node) localAudit(action string, details map[string]string) domain.Meta {
 	now := n.opts.Now().UTC().Truncate(time.Millisecond)
 	m := domain.Meta{ID: domain.NewCommandID(now, mathrand.Uint64()), At: now, Fresh: true}
@@ -98,11 +92,10 @@ func (n *Node) beginLocalBackup(ctx context.Context, recipient string) (*running
 	}
 
 	withKeys := recipient != ""
-	if m := n.localAudit("backup.create", map[string]string{"keys": strconv.FormatBool(withKeys)}); m.Audit != nil {
-		if err := n.auditLog().AppendAudit(ctx, m); err != nil {
-			b.Close()
-			return nil, err
-		}
+	m := n.localAudit("backup.create", map[string]string{"keys": strconv.FormatBool(withKeys)})
+	if err := n.auditLog().AppendAudit(ctx, m); err != nil {
+		b.Close()
+		return nil, err
 	}
 	n.log.Warn("backup started", "via", domain.AuditViaLocal, "keys", withKeys)
 	return b, nil
@@ -115,9 +108,6 @@ func BackupHere(ctx context.Context, dir, recipient string) (io.ReadCloser, erro
 	if err != nil {
 		return nil, err
 	}
-	if response.Header.Get("Content-Type") != archiveType {
-		return nil, errors.Join(errEarlierRelease, response.Body.Close())
-	}
 	return response.Body, nil
 }
 
@@ -125,8 +115,5 @@ func BackupHere(ctx context.Context, dir, recipient string) (io.ReadCloser, erro
 func FinalizeUpgradeHere(ctx context.Context, dir string) (int, error) {
 	var result finalized
 	err := callAdminSocket(ctx, dir, http.MethodPost, finalizePath, nil, &result)
-	if err == nil && result.Format == 0 {
-		err = errEarlierRelease
-	}
 	return result.Format, err
 }

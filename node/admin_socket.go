@@ -124,9 +124,6 @@ func StatusHere(ctx context.Context, dir string) (s domain.ClusterStatus, err er
 // HealthHere fetches the health checks from the admin socket of the server that runs in dir.
 func HealthHere(ctx context.Context, dir string) (r domain.HealthReport, err error) {
 	err = readAdminSocket(ctx, dir, healthPath, &r)
-	if err == nil && len(r.Checks) == 0 {
-		err = errors.New("the running server is an earlier release without health checks; restart it")
-	}
 	return r, err
 }
 

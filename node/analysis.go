@@ -33,7 +33,6 @@ func (n *Node) createAnalysis() {
 		Rules:       n.rules,
 		Console:     n.host,
 		Site:        n.site.Site,
-		Format:      n.members.Format,
 		System:      rollout.System,
 		Embedder:    n.embedder,
 		Training:    workers.NewPool(clock, learner.Limits()),
@@ -56,7 +55,6 @@ func (n *Node) newInvestigations(pool *workers.Pool, index *moderation.SearchInd
 		HashLists:      n.hashLists,
 		Accounts:       n.readAccount,
 		Users:          n.users,
-		Format:         n.members.Format,
 		Pool:           pool,
 		Requests:       &n.cancelable,
 		BorrowedQuotes: n.borrowedQuotes,
@@ -73,7 +71,6 @@ func (n *Node) newTuner(pool *workers.Pool) *tuner.Tuner {
 		Spaces:     n.spaces,
 		Console:    n.host,
 		Accounts:   n.readAccount,
-		Format:     n.members.Format,
 		Pool:       pool,
 		Requests:   &n.cancelable,
 	})

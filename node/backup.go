@@ -387,7 +387,13 @@ func (p *deadlineWriter) Write(b []byte) (int, error) {
 
 // Secrets implements backup.Source.
 func (e clusterSource) Secrets(ctx context.Context) ([]byte, error) {
-	return e.b.n.control.Secrets(ctx, e.b.n.Format())
+	return e.b.n.control.Secrets(ctx)
+}
+
+// Format implements backup.Source. It asks the leader, because this node's map may be stale.
+func (e clusterSource) Format(ctx context.Context) (int, error) {
+	m, err := e.b.n.control.Map(ctx)
+	return m.Format, err
 }
 
 // answerBackups registers the handlers with which other nodes back up this node's shards.

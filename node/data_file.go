@@ -1,6 +1,6 @@
 package node
 
-// A dataFile is a small file in the data directory. It implements backup.CatalogFile and ownership.File.
+// A dataFile is a small file in the data directory. It implements ownership.File.
 type dataFile struct {
 	n    *Node
 	name string

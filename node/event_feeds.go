@@ -131,7 +131,7 @@ const (
 type whole int
 
 const (
-	wholeUnknown whole = iota // from an older release without this field; treated as wholeYes
+	wholeUnknown whole = iota // treated as wholeYes
 	wholeNo
 	wholeYes
 )

@@ -18,7 +18,7 @@ func TestHashListsStayWithinTheMemoryLimit(t *testing.T) {
 	ctx, by := t.Context(), domain.Principal{ID: s.users[0].ID, Roles: domain.RoleOperator}
 	var log strings.Builder
 	within := func(limit int64) *hashlists.Service {
-		return hashlists.New(s.control, s.Format, Memory{Limit: limit}.maxHashLists(),
+		return hashlists.New(s.control, Memory{Limit: limit}.maxHashLists(),
 			slog.New(slog.NewTextHandler(&log, nil)))
 	}
 	lists, hashes := within(64<<20), make([]domain.ImageHash, 50_000) // 8 MiB for the lists

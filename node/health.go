@@ -14,18 +14,17 @@ import (
 	"ticketing/node/health"
 )
 
-// healthFile has the parts of the health record that the cluster's format cannot store yet.
-const healthFile = "health.json"
-
-// catalogFile has the catalog of the scheduled backups until the cluster has format 10. Earlier releases ignore it.
-const catalogFile = "backups.json"
+// Releases before format 10 kept parts of the health record and the catalog of scheduled backups in these files.
+const (
+	healthFile  = "health.json"
+	catalogFile = "backups.json"
+)
 
 // openHealth creates the health monitor and the backup schedule, which share a record. Both run once the gateway
 // exists.
 func (n *Node) openHealth() (err error) {
 	content, _ := readFile(n.opts.FS, n.cfg.Data, healthFile) // it usually does not exist
-	write := func(b []byte) error { return writeFile(n.opts.FS, n.cfg.Data, healthFile, b) }
-	record := health.NewRecord(n.control, n.Format, n.opts.Now, content, write)
+	record := health.NewRecord(n.control, n.opts.Now, content)
 
 	webhooks := hooks.NewClient(n.sys)
 	options := health.Options{
@@ -61,18 +60,18 @@ func (n *Node) openHealth() (err error) {
 	}
 
 	if n.cfg.BackupTo != "" {
+		oldCatalog, _ := readFile(n.opts.FS, n.cfg.Data, catalogFile) // it usually does not exist
 		n.schedule, err = backup.NewSchedule(backup.ScheduleOptions{
-			Config:      n.cfg,
-			Cluster:     n.record.Cluster,
-			Record:      record,
-			Leads:       n.leadsControl,
-			Write:       n.writeScheduledBackup,
-			Now:         n.opts.Now,
-			Log:         n.log,
-			Format:      n.Format,
-			CatalogFile: dataFile{n, catalogFile},
-			Ownership:   n.ownership,
-			Finished:    func() { n.health.Wake() },
+			Config:     n.cfg,
+			Cluster:    n.record.Cluster,
+			Record:     record,
+			Leads:      n.leadsControl,
+			Write:      n.writeScheduledBackup,
+			Now:        n.opts.Now,
+			Log:        n.log,
+			OldCatalog: oldCatalog,
+			Ownership:  n.ownership,
+			Finished:   func() { n.health.Wake() },
 		})
 		if err != nil {
 			return err

@@ -15,7 +15,6 @@ func (n *Node) newImages() (*images.Service, error) {
 		Directory: n.imageDirectory(),
 		Records:   moderation.NewImages(n.sys),
 		Ownership: n.ownership,
-		Format:    n.Format,
 		Now:       n.opts.Now,
 		Log:       n.log,
 	})

@@ -82,10 +82,10 @@ func TestDeletedSpaceTakesOnlyItsOwnImages(t *testing.T) {
 	services := s.Services()
 	s.must(second(services.Posts.MovePost(t.Context(),
 		domain.MovePost{Meta: s.meta(), By: jobs.Operator, ID: moved.Use.Subject, From: "old", To: "new"})))
-	s.must(services.SpaceDeletion.MarkExported(t.Context(), "old", s.meta().At))
+	s.must(services.Spaces.MarkExported(t.Context(), "old", s.meta().At))
 	deletion := domain.DeleteSpace{Meta: s.meta(), By: jobs.Operator, Slug: "old"}
 	deletion.At = deletion.At.Add(-jobs.DeletionGrace)
-	s.must(services.SpaceDeletion.DeleteSpace(t.Context(), deletion))
+	s.must(services.Spaces.DeleteSpace(t.Context(), deletion))
 	eventually(t, "the space is erased", func() bool {
 		_, err := services.Spaces.CreateSpace(t.Context(),
 			domain.CreateSpace{Meta: s.meta(), By: jobs.Operator, Space: domain.Space{Slug: "old", Name: "Again"}})

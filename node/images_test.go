@@ -155,7 +155,7 @@ func (s *imageSite) setPicture(user int) domain.ImageUpload {
 	s.t.Helper()
 	u := s.users[user]
 	upload := s.upload(u.ID, domain.ImageUse{Profile: true})
-	_, _, err := s.Services().Pictures.ChangePicture(s.t.Context(), domain.ChangePicture{Meta: s.meta(),
+	_, _, err := s.Services().ProfileEdits.ChangePicture(s.t.Context(), domain.ChangePicture{Meta: s.meta(),
 		By: domain.Principal{ID: u.ID}, User: u.ID, Action: domain.PictureSet, Upload: upload.Image.Upload})
 	s.must(err)
 	return upload

@@ -118,11 +118,11 @@ func TestInterruptedJobsAreStopped(t *testing.T) {
 				Space: domain.Space{Slug: "blog", Name: "Blog"}}))
 		})
 		retry("the export", func(ctx context.Context) error {
-			return services.SpaceDeletion.MarkExported(ctx, "blog", time.Now())
+			return services.Spaces.MarkExported(ctx, "blog", time.Now())
 		})
 		deletion := domain.DeleteSpace{By: jobs.Operator, Slug: "blog"}
 		retry("the deletion",
-			func(ctx context.Context) error { return services.SpaceDeletion.DeleteSpace(ctx, deletion) })
+			func(ctx context.Context) error { return services.Spaces.DeleteSpace(ctx, deletion) })
 		retryStopped(t, n, "space-blog", func() {
 			if len(n.control.PendingDeletions()) != 1 {
 				t.Error("the deletion was dropped")

@@ -7,15 +7,6 @@ import (
 	"ticketing/node/jobs"
 )
 
-// jobsFile has the attempts of background jobs until the cluster has format 7. Earlier releases ignore it.
-const jobsFile = "jobs.json"
-
-func (n *Node) newJobGuard() *jobs.Guard {
-	return jobs.New(n.name, func() jobs.Store {
-		return n.control
-	}, n.log)
-}
-
 // newJobRunner returns a runner without the read model and the gateway, which do not exist yet.
 func (n *Node) newJobRunner() *jobs.Runner {
 	return jobs.NewRunner(&jobs.Runner{

@@ -46,7 +46,6 @@ func (n *Node) newModelDispatcher() (*models.Dispatcher, error) {
 			a := n.sys.Shard(moderation.Name, 0).Local()
 			return a != nil && a.Leading()
 		},
-		Format:   n.Format,
 		Operator: jobs.Operator,
 		Now:      n.opts.Now,
 		Log:      n.log,

@@ -58,7 +58,7 @@ func verdictAfterModel(t *testing.T, n *Node, text domain.JudgeText) (v domain.V
 			t.Fatal(err)
 		}
 
-		n.Services().LocalModel.CompleteChecks(t.Context(), texts, verdicts)
+		n.Services().Models.CompleteChecks(t.Context(), texts, verdicts)
 		v = verdicts[0]
 		first = cmp.Or(first, v.Decision)
 		return v.ModelResult != "" || (text.Keep && v.Decision != first)

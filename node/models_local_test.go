@@ -64,7 +64,7 @@ func statelessCheck(ctx context.Context, t *testing.T, n *Node, author, text str
 	if err != nil {
 		t.Fatal(err)
 	}
-	n.Services().LocalModel.CompleteChecks(ctx, texts, verdicts)
+	n.Services().Models.CompleteChecks(ctx, texts, verdicts)
 	return verdicts[0]
 }
 

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"slices"
 	"sync"
@@ -12,7 +11,7 @@ import (
 	"ticketing/node/ownership"
 )
 
-// ownerFile has the node's place and claims; see package ownership. Earlier releases ignore it.
+// ownerFile has the node's place and claims; see package ownership.
 const ownerFile = "owner.json"
 
 // takeOverPath is the admin socket's path for [TakeOverHere].
@@ -20,8 +19,6 @@ const takeOverPath = "/backup/take-over"
 
 // ownershipTimeout limits the wait for the reports of the other members.
 const ownershipTimeout = 2 * time.Second
-
-var errNoTakeOver = errors.New("the running server is an earlier release, which needs no takeover")
 
 // newOwnershipGuard returns the guard to which the image service and the backup schedule add their destinations.
 func (n *Node) newOwnershipGuard() *ownership.Guard {
@@ -72,14 +69,6 @@ func (n *Node) takeOver(r *http.Request) (any, error) {
 
 // TakeOverHere calls [ownership.Guard.TakeOver] on the server that runs in dir.
 func TakeOverHere(ctx context.Context, dir string) (changed bool, err error) {
-	var result any
-	if err := callAdminSocket(ctx, dir, http.MethodPost, takeOverPath, nil, &result); err != nil {
-		return false, err
-	}
-
-	changed, ok := result.(bool)
-	if !ok { // an earlier release responds to an unknown path with the cluster status
-		return false, errNoTakeOver
-	}
-	return changed, nil
+	err = callAdminSocket(ctx, dir, http.MethodPost, takeOverPath, nil, &changed)
+	return changed, err
 }

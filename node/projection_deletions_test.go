@@ -166,7 +166,7 @@ func (s *deletionScenario) prepareThreads(deletions map[string]func() error) {
 	deletions["page link"] = func() error { return second(op.UnlinkPage(ctx, linked, pages.Pages[0].ID)) }
 
 	s.must(second(op.CreateCategory(ctx, client.CategoryChange{Slug: "ponds", Name: new("Ponds")})))
-	s.must(second(op.CreatePostInCategory(ctx, "", "ponds", "A garden pond", "It has frogs.")))
+	s.must(second(op.CreatePost(ctx, "", "A garden pond", "It has frogs.", client.WithCategory("ponds"))))
 	s.must(second(ann.FollowCategory(ctx, "ponds")))
 	deletions["category"] = func() error { return op.DeleteCategory(ctx, "ponds") }
 }
@@ -273,7 +273,7 @@ func (s *deletionScenario) prepareSpaces(deletions map[string]func() error) {
 	s.must(second(op.MovePost(ctx, post, "blog")))
 	s.must(second(ann.FollowSpace(ctx, "blog")))
 	deletions["space"] = func() error {
-		service := s.node.Services().SpaceDeletion
+		service := s.node.Services().Spaces
 		now := time.Now().UTC().Truncate(time.Millisecond)
 		s.must(service.MarkExported(ctx, "blog", now))
 		s.must(service.DeleteSpace(ctx, domain.DeleteSpace{

@@ -21,14 +21,13 @@ import (
 )
 
 // copyPurpose identifies the peer streams that transfer a whole read model. The argument is a wantCopy. The response
-// starts with one byte: copyFollows or tablesFollow precedes a stream in the format of package pairs, and copyRefused
-// precedes the reason.
+// starts with one byte: tablesFollow precedes a stream in the format of package pairs, and copyRefused precedes the
+// reason.
 const copyPurpose = "query"
 
 const (
-	copyFollows  = 1 // key-value pairs follow
 	copyRefused  = 2
-	tablesFollow = 4 // table chunks follow, see tableStream; 3 was an older table format and must not be reused
+	tablesFollow = 4 // table chunks follow, see tableStream; 1 and 3 were older formats and must not be reused
 
 	// copyID is the stream's ID in package pairs. No shard has this ID.
 	copyID = 0xfffe
@@ -45,7 +44,7 @@ const (
 // wantCopy describes the read model that the receiver can use.
 type wantCopy struct {
 	Format uint64 `cbor:"1,keyasint"`
-	Tables bool   `cbor:"3,keyasint,omitempty"` // the receiver accepts tables; key 2 requested the older table format
+	Tables bool   `cbor:"3,keyasint,omitempty"` // always set; without it, release 4a5242162 sends pairs
 }
 
 // sources returns the event logs that the read model follows.
@@ -168,7 +167,7 @@ func (n *Node) readCopy(in io.Reader) error {
 	if _, err := io.ReadFull(in, first[:]); err != nil {
 		return err
 	}
-	if first[0] != copyFollows && first[0] != tablesFollow {
+	if first[0] != tablesFollow {
 		why, _ := io.ReadAll(io.LimitReader(in, copyReason))
 		return fmt.Errorf("refused: %s", why)
 	}
@@ -180,14 +179,6 @@ func (n *Node) readCopy(in io.Reader) error {
 			return &store.BadTable{Reason: "the stream contains pairs that are not table chunks"}
 		}
 		return tables.Piece(table, value)
-	}
-	if first[0] == copyFollows {
-		take = func(key, value []byte) error {
-			if string(key) < string(lo) || string(key) >= string(hi) {
-				return &store.BadTable{Reason: "the stream contains keys outside the read model"}
-			}
-			return tables.Set(key, value)
-		}
 	}
 	return errors.Join(n.fillCopy(tables, in, take), n.storing(tables.Discard()))
 }

@@ -27,16 +27,11 @@ const copyTables = 3
 func (n *Node) sendCopy(conn net.Conn, node string, arg []byte) {
 	defer conn.Close()
 	out := patientConn{conn}
-	view, tables, err := n.viewToSend(arg)
+	view, err := n.viewToSend(arg)
 	if err != nil {
 		_, _ = out.Write(append([]byte{copyRefused}, err.Error()...))
 	} else {
-		if tables {
-			err = n.writeTables(out, view)
-		} else {
-			err = n.pace.Copy(out, n.life.Done(), 1, func(dst io.Writer) error { return writePairs(dst, view) })
-		}
-		err = errors.Join(err, view.Close())
+		err = errors.Join(n.writeTables(out, view), view.Close())
 	}
 	if err != nil {
 		n.log.Debug("failed to send the read model", "to", node, "error", err)
@@ -44,53 +39,32 @@ func (n *Node) sendCopy(conn net.Conn, node string, arg []byte) {
 }
 
 // viewToSend returns a snapshot of the read model if it is copyable. The snapshot outlasts a replacement.
-func (n *Node) viewToSend(arg []byte) (view *pebble.Snapshot, tables bool, err error) {
+func (n *Node) viewToSend(arg []byte) (view *pebble.Snapshot, err error) {
 	n.withQuery(func() {
 		if n.readModel.outdated.Load() {
 			err = errors.New("this node is replacing its read model")
-		} else if tables, err = n.copyable(arg); err == nil {
+		} else if err = n.copyable(arg); err == nil {
 			view = n.query.View()
 		}
 	})
-	return view, tables, err
+	return view, err
 }
 
-// copyable returns an error if the requester cannot use this node's read model. tables reports whether it accepts
-// tables.
-func (n *Node) copyable(arg []byte) (tables bool, err error) {
+// copyable returns an error if the requester cannot use this node's read model.
+func (n *Node) copyable(arg []byte) error {
 	var want wantCopy
 	if err := wire.Unmarshal(arg, &want); err != nil {
-		return false, err
+		return err
 	}
 	if want.Format != query.Format {
-		return false, fmt.Errorf("this node's read model has format %d", query.Format)
+		return fmt.Errorf("this node's read model has format %d", query.Format)
 	}
 	for _, s := range n.sources() {
 		if _, begun := n.query.Cursor(s); !begun {
-			return false, fmt.Errorf("this node's read model has not caught up with %s", system.Name(s.Service, s.Shard))
+			return fmt.Errorf("this node's read model has not caught up with %s", system.Name(s.Service, s.Shard))
 		}
 	}
-	return want.Tables, nil
-}
-
-// writePairs writes a snapshot of the read model as key-value pairs.
-func writePairs(dst io.Writer, view pebble.Reader) error {
-	if _, err := dst.Write([]byte{copyFollows}); err != nil {
-		return err
-	}
-	w := pairs.NewWriter(dst, copyID)
-	lo, hi := query.Range()
-	it, err := view.NewIter(&pebble.IterOptions{LowerBound: lo, UpperBound: hi})
-	if err != nil {
-		return err
-	}
-	for ok := it.First(); ok && err == nil; ok = it.Next() {
-		err = w.Pair(it.Key(), it.Value())
-	}
-	if err := errors.Join(err, it.Error(), it.Close()); err != nil {
-		return err
-	}
-	return w.Finish(0)
+	return nil
 }
 
 // writeTables writes a snapshot of the read model as tables, up to copyTables at a time.

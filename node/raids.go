@@ -30,7 +30,6 @@ func (n *Node) newRaidDetector() *raid.Detector {
 	spaces := control.NewDirectory(n.control)
 	return raid.NewDetector(raid.Config{
 		Site:      n.site.Site,
-		Format:    n.Format,
 		Addresses: func(space string) []string { return append(slices.Clip(own), spaces.Link(space)) },
 	})
 }
@@ -63,9 +62,6 @@ func (n *Node) followRaids(running context.Context) {
 	for _, service := range []string{moderation.Name, tickets.Name} {
 		for i := range n.sys.Shards(service) {
 			n.running.Go(func() {
-				for false {
-					n.pause(running, mapEvery)
-				}
 				for running.Err() == nil && n.readRaidEvents(running, service, i) != nil {
 					n.pause(running, raidRetry)
 				}

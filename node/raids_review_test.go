@@ -97,7 +97,7 @@ func TestSharedDomainHidesNothingAndAddsNoStrike(t *testing.T) {
 	f.expect(domain.Approved, ids...)
 	raid := f.onlyRaid(7)
 	f.remove(f.writerOf(ids[6]), ids[6])
-	f.check(second(f.Services().Raids.SeparateCopy(t.Context(), meta(f.random), f.moderator, raid.ID, ids[5])))
+	f.check(second(f.Services().Tickets.SeparateCopy(t.Context(), meta(f.random), f.moderator, raid.ID, ids[5])))
 	if f.expect(domain.Approved, ids[:6]...); len(f.openTickets()) != 2 {
 		t.Fatalf("the separated copy has no ticket: %+v", f.openTickets())
 	}

@@ -16,7 +16,7 @@ func TestSeparatedCopyIsNotDecidedWithItsRaid(t *testing.T) {
 	f.expect(domain.Held, ids...)
 	raid, innocent := f.onlyRaid(5), ids[0]
 	separate := func(by domain.Principal) error {
-		_, err := f.Services().Raids.SeparateCopy(t.Context(), meta(f.random), by, raid.ID, innocent)
+		_, err := f.Services().Tickets.SeparateCopy(t.Context(), meta(f.random), by, raid.ID, innocent)
 		return err
 	}
 	if err := separate(f.writerOf(innocent)); domain.KindOf(err) != domain.Forbidden {

@@ -97,7 +97,6 @@ func (n *Node) open(running context.Context, s serviceSpec, index int, id string
 		Fatal:     n.opts.Fatal,
 		Logger:    n.log,
 		Pace:      n.pace,
-		Tables:    func() bool { return true },
 		Heir:      func(node string) { n.prepareTransfer(node, g.key) },
 	}
 	if n.network != nil {

@@ -10,7 +10,7 @@ import (
 // status reports a value that differs from the cluster's.
 func (n *Node) configuredReplication() int { return n.cfg.ClusterReplication }
 
-// RaiseReplication implements [domain.ReplicationService]. A standalone node accepts it too, for the cluster that it
+// RaiseReplication implements [edge.Cluster]. A standalone node accepts it too, for the cluster that it
 // may become.
 func (n *Node) RaiseReplication(ctx context.Context, c domain.RaiseReplication) error {
 	err := n.control.RaiseReplication(ctx, c)

@@ -2,7 +2,6 @@ package node
 
 import (
 	"context"
-	"errors"
 
 	"ticketing/config"
 	"ticketing/domain"
@@ -29,15 +28,15 @@ func (n *Node) settingsReport() domain.SettingsReport {
 	return r
 }
 
-// configResponse tells the settings from the cluster status, which earlier releases return for an unknown path.
+// configResponse is the response to configPath.
 type configResponse struct {
-	Config *config.Config `json:"config"`
+	Config config.Config `json:"config"`
 }
 
 func (n *Node) readConfig(context.Context) (configResponse, error) {
 	cfg := n.cfg
 	cfg.OperatorPassword = "" // a person's password, which no other node needs
-	return configResponse{Config: &cfg}, nil
+	return configResponse{Config: cfg}, nil
 }
 
 // ConfigHere fetches the settings of the server that runs in dir from its admin socket. They include secrets.
@@ -46,8 +45,5 @@ func ConfigHere(ctx context.Context, dir string) (config.Config, error) {
 	if err := readAdminSocket(ctx, dir, configPath, &r); err != nil {
 		return config.Config{}, err
 	}
-	if r.Config == nil {
-		return config.Config{}, errors.New("the running server is an earlier release")
-	}
-	return *r.Config, nil
+	return r.Config, nil
 }

@@ -51,7 +51,7 @@ func (s *site) ChangeSite(ctx context.Context, c domain.ChangeSite) (domain.Site
 	return changed, err
 }
 
-// ChangePolicies implements domain.PolicyService. The change is visible on this node at once.
+// ChangePolicies implements domain.SiteService. The change is visible on this node at once.
 func (s *site) ChangePolicies(ctx context.Context, c domain.ChangePolicies) (*domain.PolicySet, error) {
 	changed, err := s.control.ChangePolicies(ctx, c)
 	if err != nil {
@@ -61,7 +61,7 @@ func (s *site) ChangePolicies(ctx context.Context, c domain.ChangePolicies) (*do
 	return cmp.Or(changed.Own, changed.Site.Policies(domain.FirstSpace)), nil
 }
 
-// PolicyVersions implements domain.PolicyService.
+// PolicyVersions implements domain.SiteService.
 func (s *site) PolicyVersions(ctx context.Context, space, id string) ([]domain.Policy, error) {
 	return s.control.PolicyVersions(ctx, space, id)
 }

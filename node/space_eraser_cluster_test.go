@@ -41,7 +41,7 @@ func TestSpaceIsErasedAfterFailover(t *testing.T) {
 		t.Fatalf("%d tickets, want %d", got, len(threads))
 	}
 	retry("the export", func(ctx context.Context) error {
-		return services.SpaceDeletion.MarkExported(ctx, "blog", now)
+		return services.Spaces.MarkExported(ctx, "blog", now)
 	})
 	var leader int
 	eventually(t, "control has a leader", func() bool {
@@ -50,7 +50,7 @@ func TestSpaceIsErasedAfterFailover(t *testing.T) {
 	})
 	deletion := domain.DeleteSpace{Meta: meta("delete"), By: jobs.Operator, Slug: "blog"}
 	deletion.At = now.Add(-jobs.DeletionGrace)
-	retry("the deletion", func(ctx context.Context) error { return services.SpaceDeletion.DeleteSpace(ctx, deletion) })
+	retry("the deletion", func(ctx context.Context) error { return services.Spaces.DeleteSpace(ctx, deletion) })
 	closeNode(t, nodes[leader])
 
 	survivor := nodes[(leader+1)%3]

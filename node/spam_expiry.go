@@ -45,7 +45,7 @@ func (n *Node) startSpamExpiry(running context.Context) {
 		Every: expiry.Interval,
 		Retry: time.Minute,
 		Wake:  n.opts.WakeSpamExpiry,
-		Ready: func() bool { return n.leadsControl() },
+		Ready: n.leadsControl,
 		Step:  n.spamExpiry.Step,
 	}
 

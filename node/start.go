@@ -16,6 +16,7 @@ import (
 	"ticketing/node/backpressure"
 	"ticketing/node/credentials"
 	"ticketing/node/hashlists"
+	"ticketing/node/jobs"
 	"ticketing/node/migrate"
 	"ticketing/node/rollout"
 	"ticketing/runtime/store"
@@ -154,13 +155,13 @@ func (n *Node) createActorSystem(ctx context.Context) (err error) {
 
 // createModeration creates what the moderation shards use as soon as they run.
 func (n *Node) createModeration() (err error) {
-	n.hashLists = hashlists.New(n.control, n.Format, n.opts.Memory.maxHashLists(), n.log)
+	n.hashLists = hashlists.New(n.control, n.opts.Memory.maxHashLists(), n.log)
 	n.ownership = n.newOwnershipGuard()
 	if n.images, err = n.newImages(); err != nil {
 		return err
 	}
 
-	n.jobs = n.newJobGuard()
+	n.jobs = jobs.New(n.name, n.control, n.log)
 	n.site = &site{control: n.control}
 	n.openLease()
 	n.raids = n.newRaidDetector()
@@ -202,9 +203,9 @@ func (n *Node) loadCredentials(ctx context.Context) error {
 	}
 	n.startJobs(keysLoaded)
 
-	n.apiKeys = credentials.NewAPIKeys(n.control, n.members.Format, n.opts.Now, n.log,
+	n.apiKeys = credentials.NewAPIKeys(n.control, n.opts.Now, n.log,
 		func(key domain.ID) { n.gateway.RoleChanged(key) })
-	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now, n.Format)
+	n.users = users.NewClient(n.sys, secrets.Slot, n.opts.Now)
 	return nil
 }
 

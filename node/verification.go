@@ -27,7 +27,7 @@ type hashRequest struct {
 	Index   *uint64   `cbor:"4,keyasint,omitempty"` // the chosen index, in the first callAwaitHash
 }
 
-// VerifyShard implements [domain.ReplicaVerifier]. Only the replicas keep state between calls.
+// VerifyShard implements [edge.Cluster]. Only the replicas keep state between calls.
 func (n *Node) VerifyShard(ctx context.Context, q domain.VerifyShard) (domain.ShardVerification, error) {
 	v := domain.ShardVerification{ID: q.ID, Service: q.Service, Shard: q.Shard, State: domain.VerificationSkipped}
 	if q.ID.IsZero() {
@@ -38,7 +38,7 @@ func (n *Node) VerifyShard(ctx context.Context, q domain.VerifyShard) (domain.Sh
 	if v.Replicas, err = n.votersToVerify(q); err != nil {
 		return v, err
 	}
-	if countReplicas(v.Replicas, func(r domain.ReplicaHash) bool { return !r.Skipped }) < 2 {
+	if len(v.Replicas) < 2 {
 		return v, nil
 	}
 
@@ -78,20 +78,20 @@ func (n *Node) votersToVerify(q domain.VerifyShard) ([]domain.ReplicaHash, error
 	var voters []domain.ReplicaHash
 	for _, r := range placement.Replicas {
 		if member := m.Member(r.Node); member != nil && r.Stage == domain.StageVoter {
-			voters = append(voters, domain.ReplicaHash{Node: r.Node, Skipped: false})
+			voters = append(voters, domain.ReplicaHash{Node: r.Node})
 		}
 	}
 	return voters, nil
 }
 
-// callReplicas replaces each element with its node's response, unless the replica is skipped or has failed.
+// callReplicas replaces each element with its node's response, unless the replica has failed.
 func (n *Node) callReplicas(ctx context.Context, replicas []domain.ReplicaHash, op byte, q hashRequest) {
 	ctx, cancel := context.WithTimeout(ctx, hashCallTimeout)
 	defer cancel()
 
 	var calls sync.WaitGroup
 	for i, r := range replicas {
-		if r.Skipped || r.Error != "" {
+		if r.Error != "" {
 			continue
 		}
 		calls.Go(func() {
@@ -128,7 +128,7 @@ func compareHashes(v *domain.ShardVerification) {
 			votes[r.Hash]++
 		case r.Error != "":
 			v.State = domain.VerificationIncomplete
-		case !r.Skipped:
+		default:
 			v.State = domain.VerificationRunning
 			return
 		}
@@ -152,15 +152,6 @@ func compareHashes(v *domain.ShardVerification) {
 	}
 	v.Remedy = fmt.Sprintf("Drain %s, and then restart each drained node with an empty data directory, one at a time. "+
 		`See "Repair a diverged replica" in the manual's page on upgrades.`, strings.Join(v.Diverged, " and "))
-}
-
-func countReplicas(replicas []domain.ReplicaHash, matches func(domain.ReplicaHash) bool) (count int) {
-	for _, r := range replicas {
-		if matches(r) {
-			count++
-		}
-	}
-	return count
 }
 
 // answerHashes registers the handlers with which any node has this node's replicas hashed.

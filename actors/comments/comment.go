@@ -54,9 +54,6 @@ func (s *service) create(tx *shard.Tx, c *domain.CreateComment) (domain.Created,
 	if answers == c.Author.ID || (post.Disowned && c.Parent.IsZero()) {
 		answers = domain.ID{}
 	}
-	if err := cmp.Or(c.Format.Check(tx.Format()), c.Images.CheckFormat(tx.Format())); err != nil {
-		return domain.Created{}, err
-	}
 
 	at := tx.At()
 	if !c.Dated.IsZero() {
@@ -174,8 +171,7 @@ func (s *service) edit(tx *shard.Tx, cmd *domain.EditComment) (domain.CommentCha
 	const op = "comments.edit"
 	c, err := load(tx, cmd.ID, cmd.By, cmd.IfMatch)
 	images := c.EditedImages(cmd.Images)
-	if err := cmp.Or(domain.CheckCommentWithImages(cmd.Text, images), domain.CheckReason(cmd.Reason),
-		images.CheckFormat(tx.Format())); err != nil {
+	if err := cmp.Or(domain.CheckCommentWithImages(cmd.Text, images), domain.CheckReason(cmd.Reason)); err != nil {
 		return domain.CommentChange{}, domain.Wrap(op, err)
 	}
 
@@ -268,7 +264,7 @@ func erase(tx *shard.Tx, c *domain.Comment) {
 	c.ClearShown()
 	c.Moved++
 	tx.Delete(takenKey(c.ID))
-	tx.Delete(replacedKey(tx, c.ID))
+	tx.Delete(replacedKey(c.ID))
 	tx.Put(key(c.ID), c)
 	tx.Emit(&domain.CommentDeleted{Comment: *c})
 }
@@ -283,7 +279,7 @@ func remove(tx *shard.Tx, c *domain.Comment, cmd *domain.DeleteItem) (domain.Com
 	if !c.Remove(cmd.Reason, tx.At()) {
 		return domain.CommentChange{Comment: *c}, nil
 	}
-	c.StoredCode = domain.ReasonOther.StoredIn(tx.Format())
+	c.StoredCode = domain.ReasonOther
 	c.ClearShown()
 	r := domain.NewRemoval(cmd, c.Author.ID, c.Rev, tx.At())
 	saveTakedown(tx, &before, r.Ticket)

@@ -21,7 +21,7 @@ func expire(tx *shard.Tx, c *domain.ExpireItem) (done struct{}, _ error) {
 	return done, nil
 }
 
-// Expire deletes a comment that is expired spam. It needs [domain.Format10].
+// Expire deletes a comment that is expired spam.
 func (c Client) Expire(ctx context.Context, cmd domain.ExpireItem) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.ID.Slot(), opExpire, &cmd)
 	return err

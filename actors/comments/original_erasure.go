@@ -38,7 +38,7 @@ func eraseOriginal(tx *shard.Tx, c *domain.Comment, reason string) error {
 	if c.ShownRev != 0 && c.ShownRev != c.Rev { // the correction takes the original's place without waiting for the rules
 		c.SetShownFields(c.PublicFields())
 	}
-	for _, row := range []shard.Key{takenKey(c.ID), replacedKey(tx, c.ID)} {
+	for _, row := range []shard.Key{takenKey(c.ID), replacedKey(c.ID)} {
 		var t takedown
 		if tx.Get(row, &t) && t.Rev < c.Rev {
 			tx.Delete(row)

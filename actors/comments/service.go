@@ -59,10 +59,10 @@ const (
 	tableThread  = 's' // post id → ThreadState
 	tableTaken   = 't' // comment id → takedown
 
-	tableReplaced = 'r' // comment id → takedown; since format 7
+	tableReplaced = 'r' // comment id → takedown
 
-	tableAbandoned = 'w' // id of a merged post whose comments were withdrawn → true; since format 8
-	tableBatchEnd  = 'x' // id of the last comment in a batch of withdrawals → post id; since format 8
+	tableAbandoned = 'w' // id of a merged post whose comments were withdrawn → true
+	tableBatchEnd  = 'x' // id of the last comment in a batch of withdrawals → post id
 )
 
 func key(id domain.ID) shard.Key { return shard.KeyOf(tableComment, id) }

@@ -22,7 +22,7 @@ func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 
 // replacedKey is the row of a text that an approved edit replaced. It is separate from takenKey, so that removing the
 // edit does not overwrite it.
-func replacedKey(tx *shard.Tx, id domain.ID) shard.Key {
+func replacedKey(id domain.ID) shard.Key {
 	return shard.KeyOf(tableReplaced, id)
 }
 
@@ -68,7 +68,7 @@ func replaced(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 			tx.Delete(takenKey(c.ID))
 		}
 		if c.ShownRev != c.Rev {
-			savePublished(tx, replacedKey(tx, c.ID), c, cause)
+			savePublished(tx, replacedKey(c.ID), c, cause)
 		}
 	case !e.Undone || e.Decision.Status == domain.Approved:
 	case c.ShownRev == c.Rev:
@@ -93,7 +93,7 @@ func replaced(tx *shard.Tx, c *domain.Comment, e *domain.Moderated) bool {
 
 // takeReplaced deletes and returns the text that a ticket or a recall replaced, whichever format it was saved in.
 func takeReplaced(tx *shard.Tx, c *domain.Comment, cause domain.ID) (takedown, bool) {
-	for _, row := range []shard.Key{replacedKey(tx, c.ID), takenKey(c.ID)} {
+	for _, row := range []shard.Key{replacedKey(c.ID), takenKey(c.ID)} {
 		var t takedown
 		if tx.Get(row, &t) && t.Ticket == cause && t.Rev != c.Rev {
 			tx.Delete(row)

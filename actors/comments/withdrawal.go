@@ -69,8 +69,8 @@ func withdrawMerged(tx *shard.Tx, c *withdrawMergedCommand) (done struct{}, err 
 // isAbandoned reports whether withdrawMerged has run for a post. A gateway that lags may still take it for merged.
 func isAbandoned(tx *shard.Tx, post domain.ID) bool { return tx.Has(shard.KeyOf(tableAbandoned, post)) }
 
-// WithdrawMerged withdraws the comments of a deleted post that no merge keeps in a thread any longer. It needs
-// [domain.Format8], and can be repeated.
+// WithdrawMerged withdraws the comments of a deleted post that no merge keeps in a thread any longer. It can be
+// repeated.
 func (c Client) WithdrawMerged(ctx context.Context, post domain.ID) error {
 	cmd := &withdrawMergedCommand{Post: post}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, post.Slot(), opWithdrawMerged, cmd)

@@ -25,9 +25,8 @@ func (s *service) apiKeyHandlers() []shard.Handler {
 		shard.Command(opRotateKey, s.rotateKey), shard.Command(opEndKey, s.revokeKey), shard.Command(opUsedKeys, s.usedKeys)}
 }
 
-// checkCredentialAdmin returns an error unless the caller is an operator and the cluster format supports API keys and
-// SSO apps.
-func checkCredentialAdmin(tx *shard.Tx, by domain.Principal) error {
+// checkCredentialAdmin returns an error unless the caller is an operator.
+func checkCredentialAdmin(by domain.Principal) error {
 	if !by.Roles.Has(domain.RoleOperator) {
 		return domain.Errorf(domain.Forbidden, "Only an operator can manage API keys and SSO apps.")
 	}
@@ -38,7 +37,7 @@ var errNoKey = domain.Errorf(domain.NotFound, "API key not found.")
 
 func (s *service) createKey(tx *shard.Tx, c *domain.CreateKey) (domain.APIKey, error) {
 	k := c.Key
-	if err := checkCredentialAdmin(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(c.By); err != nil {
 		return k, err
 	}
 	if k.Over(tx.At()) {
@@ -100,7 +99,7 @@ func (s *service) apiKeys(v *shard.View, _ *nothing) ([]domain.APIKey, error) {
 }
 
 func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey, err error) {
-	if err := checkCredentialAdmin(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(c.By); err != nil {
 		return k, err
 	}
 	if c.Overlap < 0 || c.Overlap > domain.MaxOverlap {
@@ -122,7 +121,7 @@ func (s *service) rotateKey(tx *shard.Tx, c *domain.RotateKey) (k domain.APIKey,
 }
 
 func (s *service) revokeKey(tx *shard.Tx, c *domain.EndKey) (struct{}, error) {
-	if err := checkCredentialAdmin(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(c.By); err != nil {
 		return struct{}{}, err
 	}
 	if k := new(domain.APIKey); !tx.Get(apiKeyKey(c.ID), k) || !c.By.Operates(k.Space) {

@@ -27,7 +27,7 @@ func (s *service) appHandlers() []shard.Handler {
 
 func (s *service) createApp(tx *shard.Tx, c *domain.CreateApp) (domain.App, error) {
 	a := c.App
-	if err := checkCredentialAdmin(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(c.By); err != nil {
 		return a, err
 	}
 	if err := a.Check(); err != nil {
@@ -77,7 +77,7 @@ func (s *service) app(v *shard.View, q *byID) (a domain.App, err error) {
 }
 
 func rotateApp(tx *shard.Tx, c *domain.RotateApp) (a domain.App, err error) {
-	if err := checkCredentialAdmin(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(c.By); err != nil {
 		return a, err
 	}
 	if err := domain.NeedsFormat(tx.Format(), domain.Format12); err != nil { // an earlier release accepts the old secret
@@ -97,7 +97,7 @@ func rotateApp(tx *shard.Tx, c *domain.RotateApp) (a domain.App, err error) {
 }
 
 func (s *service) revokeApp(tx *shard.Tx, c *domain.EndApp) (struct{}, error) {
-	if err := checkCredentialAdmin(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(c.By); err != nil {
 		return struct{}{}, err
 	}
 	if a := new(domain.App); !tx.Get(appKey(c.ID), a) || !c.By.Operates(a.Space) {

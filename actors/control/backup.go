@@ -48,9 +48,8 @@ type savedKeys struct {
 	Network networkKeys `cbor:"100,keyasint,omitzero"`
 }
 
-// Secrets returns the encoded cluster keys for [RestoreValue]. Anyone who has them can sign in as any user. format is
-// the cluster's.
-func (c Client) Secrets(ctx context.Context, format int) ([]byte, error) {
+// Secrets returns the encoded cluster keys for [RestoreValue]. Anyone who has them can sign in as any user.
+func (c Client) Secrets(ctx context.Context) ([]byte, error) {
 	keys, err := c.Keys(ctx)
 	if err != nil {
 		return nil, err

@@ -1,6 +1,6 @@
 package control
 
-// BackupCatalog has what the file names of the scheduled backups do not reveal. It needs format 10.
+// BackupCatalog has what the file names of the scheduled backups do not reveal.
 type BackupCatalog struct {
 	// Verified has the file names in the order in which the backups were made, whatever the clock said.
 	Verified []string `cbor:"1,keyasint,omitempty"`

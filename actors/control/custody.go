@@ -10,7 +10,7 @@ import (
 
 // changeCredential changes an API key or an app.
 func changeCredential(tx *shard.Tx, c *domain.ChangeCredential) (struct{}, error) {
-	if err := checkCredentialAdmin(tx, c.By); err != nil {
+	if err := checkCredentialAdmin(c.By); err != nil {
 		return struct{}{}, err
 	}
 	if err := domain.NeedsFormat(tx.Format(), c.Format()); err != nil {

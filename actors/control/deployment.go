@@ -57,12 +57,12 @@ func (s *service) recordApplied(tx *shard.Tx, c *domain.RecordApplied) (none str
 	return none, nil
 }
 
-// Deployment returns a space's deployment records and policies. It requires [domain.Format9].
+// Deployment returns a space's deployment records and policies.
 func (c Client) Deployment(ctx context.Context, space string) (domain.Deployment, error) {
 	return system.Query[domain.Deployment](ctx, c.sys, Name, 0, opDeployment, &bySlug{space})
 }
 
-// RecordApplied stores deployment records. It requires [domain.Format9].
+// RecordApplied stores deployment records.
 func (c Client) RecordApplied(ctx context.Context, cmd domain.RecordApplied) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opRecordApplied, &cmd)
 	return err

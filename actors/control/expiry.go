@@ -216,7 +216,7 @@ func recordRetentionChange(tx *shard.Tx, before, after *domain.Site) {
 	tx.Put(expiryClockKey(), clock)
 }
 
-// ExpirySchedule returns the clock and the next due entries. It needs [domain.Format10].
+// ExpirySchedule returns the clock and the next due entries.
 func (c Client) ExpirySchedule(ctx context.Context) (ExpirySchedule, error) {
 	return system.Query[ExpirySchedule](ctx, c.sys, Name, 0, opExpirySchedule, &nothing{})
 }

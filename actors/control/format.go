@@ -46,11 +46,6 @@ func (s *service) raiseToFloor(tx *shard.Tx, _ *domain.RaiseFormat) (struct{}, e
 	return struct{}{}, err
 }
 
-// requirePlatformFormat returns an error if the cluster format is older than [domain.PlatformFormat].
-func requirePlatformFormat(tx *shard.Tx) error {
-	return nil
-}
-
 // outdatedMembers returns the members that block an upgrade to a format that other members support.
 func outdatedMembers(m *domain.ClusterMap) (nodes []string) {
 	for _, member := range m.Members {

@@ -132,8 +132,7 @@ func deleteHashList(tx *shard.Tx, c *domain.DeleteHashList) (none struct{}, err 
 	return none, nil
 }
 
-// HashLists returns the lists that apply to a space, as the leader has them. It needs format 7, like the other methods
-// for hash lists.
+// HashLists returns the lists that apply to a space, as the leader has them.
 func (c Client) HashLists(ctx context.Context, space string) ([]domain.HashList, error) {
 	return system.Query[[]domain.HashList](ctx, c.sys, Name, 0, opHashLists, &bySlug{space})
 }

@@ -41,7 +41,7 @@ type BackupRecord struct {
 	Last     StoredBackup `cbor:"6,keyasint,omitzero"`  // the last verified backup for Target
 	// Unfinished means that the latest attempt is still running, or was interrupted.
 	Unfinished bool `cbor:"7,keyasint,omitempty"`
-	// Catalog outlasts a change of Target. It is nil before format 10.
+	// Catalog outlasts a change of Target. It is nil in a record from before format 10.
 	Catalog *BackupCatalog `cbor:"8,keyasint,omitempty"`
 }
 
@@ -61,7 +61,7 @@ type StoredBackup struct {
 type Announcements struct {
 	Version  uint64   `cbor:"1,keyasint,omitempty"` // increases with each change
 	Problems []string `cbor:"2,keyasint,omitempty"`
-	// DeliveredAt has the time of the last delivered announcement, by the name of the check. It needs format 10.
+	// DeliveredAt has the time of the last delivered announcement, by the name of the check.
 	DeliveredAt map[string]time.Time `cbor:"3,keyasint,omitempty"`
 }
 
@@ -129,7 +129,7 @@ func mergeHealth(tx *shard.Tx, c *updateHealth) (struct{}, error) {
 // IsHealthRecord reports whether a key holds the [HealthRecord], which a restored cluster does not inherit.
 func IsHealthRecord(k shard.Key) bool { return k.Table() == tableHealth }
 
-// UpdateHealth merges a change into the cluster's [HealthRecord]. It needs format 9.
+// UpdateHealth merges a change into the cluster's [HealthRecord].
 func (c Client) UpdateHealth(ctx context.Context, change HealthRecord) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opUpdateHealth, &updateHealth{Change: change})
 	return err

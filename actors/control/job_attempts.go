@@ -180,7 +180,7 @@ func updateJobs(tx *shard.Tx, c *UpdateJobs) ([]JobRecord, error) {
 	return records, nil
 }
 
-// UpdateJobs applies a change to the cluster's [JobTable]. It needs format 7.
+// UpdateJobs applies a change to the cluster's [JobTable].
 func (c Client) UpdateJobs(ctx context.Context, cmd UpdateJobs) ([]JobRecord, error) {
 	records, _, err := system.Command[[]JobRecord](ctx, c.sys, Name, 0, opUpdateJobs, &cmd)
 	return records, err

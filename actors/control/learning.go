@@ -99,7 +99,7 @@ func changeLearning(tx *shard.Tx, c *ChangeLearning) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// Learning returns a record, with the default settings if none is stored. It needs [domain.Format8].
+// Learning returns a record, with the default settings if none is stored.
 func (c Client) Learning(ctx context.Context, k domain.LearningKey) (LearningRecord, error) {
 	return system.Query[LearningRecord](ctx, c.sys, Name, 0, opLearning, &k)
 }

@@ -30,9 +30,6 @@ func storeLogo(tx *shard.Tx, space string, c *domain.BrandingChange) error {
 	if c == nil {
 		return nil
 	}
-	if err := domain.NeedsFormat(tx.Format(), c.Format()); err != nil {
-		return err
-	}
 	if max(len(c.Image), len(c.DarkImage), len(c.IconImage)) > domain.MaxLogoBytes {
 		return domain.Errorf(domain.TooLarge, "A stored logo must be at most %d bytes.", domain.MaxLogoBytes)
 	}
@@ -66,7 +63,7 @@ func (s *service) logo(v *shard.View, q *logoQuery) ([]byte, error) {
 	return nil, domain.Errorf(domain.NotFound, "Logo not found.")
 }
 
-// LogoImage implements domain.LogoSource. The file name identifies the content, so any replica that has it can answer.
+// LogoImage implements domain.SpaceService. The file name identifies the content, so any replica that has it can answer.
 // The leader is asked only if this node's replica does not have it yet.
 func (d *Directory) LogoImage(ctx context.Context, space, file string) ([]byte, error) {
 	q := &logoQuery{space, file}

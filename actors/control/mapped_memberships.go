@@ -94,7 +94,7 @@ func membershipSweep() func(*shard.Tx) (more bool) {
 	}
 }
 
-// MapMemberships implements domain.MembershipMapper.
+// MapMemberships implements domain.SpaceService.
 func (d *Directory) MapMemberships(ctx context.Context, c domain.MapMemberships) error {
 	defer d.invalidate()
 	_, _, err := system.Command[struct{}](ctx, d.sys, Name, 0, opMapMemberships, &c)

@@ -157,7 +157,7 @@ func (s *service) deleteNamedList(tx *shard.Tx, c *domain.DeleteNamedList) (none
 	return none, nil
 }
 
-// NamedLists returns the lists that a space's rules may use. It requires format 6, like the following methods.
+// NamedLists returns the lists that a space's rules may use.
 func (c Client) NamedLists(ctx context.Context, space string) ([]domain.NamedList, error) {
 	return system.Query[[]domain.NamedList](ctx, c.sys, Name, 0, opNamedLists, &bySlug{space})
 }

@@ -35,7 +35,7 @@ type rotateNetworkKeyCommand struct {
 func rotateNetworkKey(tx *shard.Tx, c *rotateNetworkKeyCommand) (done struct{}, err error) {
 	old, _ := readNetworkKeys(&tx.View, nil)
 	if old.current(tx.At()) {
-		return done, err
+		return done, nil
 	}
 	next := networkKeys{[][]byte{c.Key}, tx.At().Add(domain.LinkLife)}
 	if tx.At().Before(old.Until.Add(domain.LinkLife)) {

@@ -35,8 +35,7 @@ func raiseReplication(tx *shard.Tx, c *domain.RaiseReplication) (struct{}, error
 	return none, nil
 }
 
-// RaiseReplication raises the number of voters per shard. It requires an operator. The caller must have checked for
-// [domain.Format11], because the leader may otherwise run a release without this command.
+// RaiseReplication raises the number of voters per shard. It requires an operator.
 func (c Client) RaiseReplication(ctx context.Context, cmd domain.RaiseReplication) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opRaiseReplication, &cmd)
 	return err

@@ -129,7 +129,7 @@ func CurrentRevision(set *domain.RuleSet, name string) []domain.RuleRevision {
 	return nil
 }
 
-// Revisions returns the history of a rule, newest first. It requires format 6.
+// Revisions returns the history of a rule, newest first.
 func (c Client) Revisions(ctx context.Context, space, rule string) ([]domain.RuleRevision, error) {
 	return system.Query[[]domain.RuleRevision](ctx, c.sys, Name, 0, opRevisions, &scopedName{space, rule})
 }

@@ -47,9 +47,6 @@ var errRuleSetChanged = domain.Errorf(domain.Conflict, "The rule set was changed
 
 // changeRule is setRule for a change that is already authorized.
 func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, error) {
-	if err := RequireFormat(tx.Format(), c); err != nil {
-		return domain.RuleSet{}, err
-	}
 
 	set := currentRuleSet(&tx.View)
 	next, err := s.policy.applyChange(&set, c, tx.At(), func(name string, d domain.Digest) (domain.PluginVersion, bool) {
@@ -57,9 +54,6 @@ func (s *service) changeRule(tx *shard.Tx, c *domain.SetRule) (domain.RuleSet, e
 		return v, ok
 	})
 	if err != nil {
-		return domain.RuleSet{}, err
-	}
-	if err := checkRoomForRule(tx.Format(), &set, c.Name); err != nil {
 		return domain.RuleSet{}, err
 	}
 	if c.Prepared != set.Generation {
@@ -105,18 +99,6 @@ func (s *service) commit(tx *shard.Tx, set domain.RuleSet, rule domain.Rule,
 	return next, syncVersionStates(tx, &set, &old, &rule, why)
 }
 
-// RequireFormat returns an error if the cluster format is too old for a change. Releases with the first format would
-// ignore the rule's candidates and limits, and drop them when they next changed the rule.
-func RequireFormat(format int, c *domain.SetRule) error {
-	if c.BeforeSending != nil && *c.BeforeSending {
-		return nil
-	}
-	if c.Shadow == nil && c.Canary == nil && c.Limits == (domain.RuleLimits{}) && !c.Signed {
-		return nil
-	}
-	return nil
-}
-
 // withRule returns the next generation of a set, with the rule added or replaced. It does not modify the original.
 func withRule(set domain.RuleSet, rule domain.Rule, at time.Time) domain.RuleSet {
 	set.Generation++
@@ -153,15 +135,6 @@ func countRunning(set *domain.RuleSet) (n int) {
 		}
 	}
 	return n
-}
-
-// checkRoomForRule returns an error if a new rule would make a set too long for a cluster format. Earlier releases count
-// retired rules toward [domain.MaxRules], and refuse to load a longer set.
-func checkRoomForRule(format int, set *domain.RuleSet, name string) error {
-	if len(set.Rules) < domain.MaxRules || findRule(set, name) != nil {
-		return nil
-	}
-	return nil
 }
 
 // Lookup finds an uploaded version.

@@ -33,7 +33,7 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 
 	policies := site.Policies(domain.FirstSpace)
 	before := site
-	storeCategoryColors(tx, &site) // as readers have seen them, before the order can change
+	site.Categories = site.Categories.WithColors() // as readers have seen them, before the order can change
 	site, err := c.Apply(site, tx.At())
 	if err == nil {
 		err = applyReasons(tx, policies, &site)
@@ -45,16 +45,11 @@ func (s *service) changeSite(tx *shard.Tx, c *domain.ChangeSite) (domain.Site, e
 		return site, err
 	}
 
-	storeCategoryColors(tx, &site)
+	site.Categories = site.Categories.WithColors() // so that a default color no longer depends on other categories
 	recordRetentionChange(tx, &before, &site)
 	tx.Put(at(tableSite), &site)
 	tx.Emit(&domain.SiteChanged{Version: site.Moved})
 	return site, nil
-}
-
-// storeCategoryColors stores the default colors, so that they no longer depend on the other categories.
-func storeCategoryColors(tx *shard.Tx, site *domain.Site) {
-	site.Categories = site.Categories.WithColors()
 }
 
 // ChangeSite updates the site settings and returns the result.
@@ -67,7 +62,7 @@ func categories(v *shard.View, _ *struct{}) (domain.Categories, error) {
 	return ReadSite(v).Categories, nil
 }
 
-// Categories reads the categories of the main forum from the leader. It needs [domain.Format10].
+// Categories reads the categories of the main forum from the leader.
 func (c Client) Categories(ctx context.Context) (domain.Categories, error) {
 	return system.Query[domain.Categories](ctx, c.sys, Name, 0, opCategories, &struct{}{})
 }

@@ -198,14 +198,14 @@ func (s *service) finishDeletion(tx *shard.Tx, c *slugCommand) (struct{}, error)
 	return struct{}{}, nil
 }
 
-// MarkExported implements domain.SpaceDeletionService.
+// MarkExported implements domain.SpaceService.
 func (d *Directory) MarkExported(ctx context.Context, slug string, at time.Time) error {
 	defer d.invalidate()
 	_, _, err := system.Command[struct{}](ctx, d.sys, Name, 0, opMarkExported, &slugCommand{domain.Meta{At: at}, slug})
 	return err
 }
 
-// DeleteSpace implements domain.SpaceDeletionService.
+// DeleteSpace implements domain.SpaceService.
 func (d *Directory) DeleteSpace(ctx context.Context, c domain.DeleteSpace) error {
 	defer d.invalidate()
 	_, _, err := system.Command[struct{}](ctx, d.sys, Name, 0, opDeleteSpace, &c)

@@ -35,12 +35,6 @@ func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) 
 		return set, err
 	}
 
-	if c.BeforeSending != nil && *c.BeforeSending {
-		if err := RequireFormat(tx.Format(), c); err != nil {
-			return set, err
-		}
-	}
-
 	server := currentRuleSet(&tx.View)
 	set, err = s.policy.Change(rulesIn(&tx.View, slug), c, tx.At(),
 		func(name string, d domain.Digest) (domain.PluginVersion, bool) {
@@ -51,7 +45,7 @@ func (s *service) changeSpaceRule(tx *shard.Tx, slug string, c *domain.SetRule) 
 		return set, err
 	}
 
-	if err := FitsSpace(tx.Format(), &set); err != nil {
+	if err := FitsSpace(&set); err != nil {
 		return set, err
 	}
 	if err := checkPins(tx, slug, c); err != nil {
@@ -77,7 +71,7 @@ func (s *service) commitSpaceRules(tx *shard.Tx, rule scopedName, next *domain.R
 
 // FitsSpace reports why rules cannot be those of a space. Shadows have a size limit of their own, so that a space can
 // test a change to its largest rule.
-func FitsSpace(format int, set *domain.RuleSet) error {
+func FitsSpace(set *domain.RuleSet) error {
 	rules := 0
 	size := 0
 	shadowSize := 0

@@ -65,9 +65,6 @@ func (s *service) createSpace(tx *shard.Tx, c *domain.CreateSpace) (domain.Space
 	if !c.By.Operates(domain.FirstSpace) {
 		return space, domain.Errorf(domain.Forbidden, "Only an operator can create a space.")
 	}
-	if err := domain.NeedsFormat(tx.Format(), space.Format()); err != nil {
-		return space, domain.Wrap(op, err)
-	}
 	if err := space.Validate(); err != nil {
 		return space, domain.Wrap(op, err)
 	}
@@ -110,9 +107,6 @@ func (s *service) changeSpace(tx *shard.Tx, c *domain.ChangeSpace) (domain.Space
 
 	if c.Embed != nil && tx.Format() < c.Embed.Format() {
 		return space, domain.NeedsFormat(tx.Format(), c.Embed.Format())
-	}
-	if err := domain.NeedsFormat(tx.Format(), space.Format()); err != nil {
-		return space, err
 	}
 	if err := storeLogo(tx, space.Slug, c.Branding); err != nil {
 		return space, err

@@ -121,8 +121,7 @@ type sweepUploads struct {
 	domain.Meta `cbor:"1,keyasint"`
 }
 
-// markRecorded is set once all unregistered chunks have an upload record. Only older releases leave chunks without one,
-// and they cannot run in a cluster with [domain.PlatformFormat].
+// markRecorded is set once all unregistered chunks have an upload record. Only early releases left chunks without one.
 const markRecorded = "parts of modules are recorded"
 
 // sweepUploads deletes expired uploads. Its first run creates records for untracked chunks, so that these expire too.

@@ -5,7 +5,6 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/delivery/chat"
-	"ticketing/runtime/shard"
 )
 
 var (
@@ -16,7 +15,7 @@ var (
 )
 
 // applyChatSettings stores the encrypted URL of a chat webhook, and checks the settings that w already has from c.
-func applyChatSettings(tx *shard.Tx, w *domain.Webhook, c *domain.SetWebhook) error {
+func applyChatSettings(w *domain.Webhook, c *domain.SetWebhook) error {
 	if w.URL == "" || (c.URL != nil && c.SealedURL == nil) {
 		return domain.InvalidField("url", "A chat webhook needs the URL from the chat service.")
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // Queued events copy reasons, which can quote a post or comment, or describe an account. tableAbout finds those events
-// when the content or the account is deleted, from [domain.Format7] on. The erasure index finds external content.
+// when the content or the account is deleted. The erasure index finds external content.
 
 // aboutKey returns the key of an event's row in tableAbout, or nil if it needs none. event is the event's own key.
 func aboutKey(e *domain.WebhookEvent, event shard.Key) shard.Key {

@@ -106,7 +106,7 @@ func (s *service) noticeDecided(tx *shard.Tx, ev *domain.Event, n *domain.LegalN
 }
 
 // withdrawn reports that an author deleted a post or comment. The end of external content's retention is no deletion,
-// and events from before Format6 lack the revision and the space.
+// and events from before format 6 lack the revision and the space.
 func (s *service) withdrawn(tx *shard.Tx, ev *domain.Event, w *domain.Withdrawn) error {
 	if w.HadReasons {
 		eachEventAbout(tx, w.Subject, removeReason)

@@ -49,7 +49,7 @@ func (n numbering) position(number uint64) uint64 {
 	return min(last, number)
 }
 
-// storesJumps reports whether the cluster was restored or recovered, and all nodes can read a numbering.
+// storesJumps reports whether the cluster was restored or recovered.
 func storesJumps(tx *shard.Tx) bool { return tx.Epoch() > 1 }
 
 // startNumbering lets a new webhook count from 1 in any epoch.

@@ -17,15 +17,11 @@ const problemRetryWindow = 2 * time.Hour
 
 // AnnounceProblem queues a message for every server-wide chat webhook, and an event for the subscribers of
 // [domain.HookServerProblem]. reached is the number of those chat webhooks that are enabled and not failing. If it is
-// 0, as it always is before [domain.Format9], no problem is queued for chats.
+// 0, no problem is queued for chats.
 //
 // A repeated command ID queues nothing and may return its first result, so use a new ID to try again after a 0.
 func (c Client) AnnounceProblem(ctx context.Context, cmd domain.AnnounceProblem) (reached int, err error) {
-	if c.sys.Shard(Name, 0) == nil { // the cluster format has no webhooks
-		return 0, nil
-	}
-
-	// A leader of an earlier release does not know the command, and has no webhook that would receive it.
+	// The query saves a write on a server that has no such webhook.
 	all, err := c.Webhooks(ctx)
 	if err != nil || !slices.ContainsFunc(all, receivesProblems) {
 		return 0, err

@@ -1,7 +1,6 @@
 package hooks
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -26,13 +25,13 @@ func interestOf(w *domain.Webhook) *interest {
 
 func (i *interest) in(event string) bool {
 	if len(i.Events) == 0 {
-		return !domain.IsOptInEvent(event) && (i.Deletions || domain.WebhookEventFormat(event) < domain.Format6)
+		return !domain.IsOptInEvent(event) && (i.Deletions || domain.IsOriginalEvent(event))
 	}
 	return slices.Contains(i.Events, event)
 }
 
-// checkOperator returns an error unless the cluster format supports webhooks and the caller is an operator.
-func checkOperator(tx *shard.Tx, by domain.Principal) error {
+// checkOperator returns an error unless the caller is an operator.
+func checkOperator(by domain.Principal) error {
 	if !by.Roles.Has(domain.RoleOperator) {
 		return domain.Errorf(domain.Forbidden, "Only an operator can change webhooks.")
 	}
@@ -50,7 +49,7 @@ func find(v *shard.View, id domain.ID) (w domain.Webhook, err error) {
 
 // findForUpdate returns a webhook after checking that the caller may change it.
 func findForUpdate(tx *shard.Tx, by domain.Principal, id domain.ID) (w domain.Webhook, err error) {
-	if err := checkOperator(tx, by); err != nil {
+	if err := checkOperator(by); err != nil {
 		return w, err
 	}
 	w, err = find(&tx.View, id)
@@ -99,7 +98,7 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 		}
 	}
 	if c.Events != nil {
-		if err := checkEvents(tx, *c.Events, w.Space); err != nil {
+		if err := domain.CheckWebhookEvents(*c.Events, w.Space); err != nil {
 			return w, err
 		}
 		w.Events = *c.Events
@@ -116,7 +115,7 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 	}
 
 	if w.IsChat() {
-		if err := applyChatSettings(tx, &w, c); err != nil {
+		if err := applyChatSettings(&w, c); err != nil {
 			return w, err
 		}
 	}
@@ -132,18 +131,9 @@ func (s *service) set(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err
 var errNeedsSecret = domain.Errorf(domain.Conflict,
 	"This webhook's secret was lost when a backup was restored. Rotate the secret and update the receiver first.")
 
-// checkEvents refuses event types that are unknown, or that the cluster's format does not have yet.
-func checkEvents(tx *shard.Tx, events []string, space string) error {
-	err := domain.CheckWebhookEvents(events, space)
-	for _, event := range events {
-		err = cmp.Or(err, domain.NeedsFormat(tx.Format(), domain.WebhookEventFormat(event)))
-	}
-	return err
-}
-
 // create checks permissions and limits, and returns a new webhook. The webhook receives only future events.
 func create(tx *shard.Tx, c *domain.SetWebhook) (w domain.Webhook, err error) {
-	if err := checkOperator(tx, c.By); err != nil {
+	if err := checkOperator(c.By); err != nil {
 		return w, err
 	}
 	if c.By.Space != "" && c.By.Space != c.Space {
@@ -190,11 +180,6 @@ func setSubscription(tx *shard.Tx, w *domain.Webhook, wants *interest) {
 	tx.Put(key, all)
 }
 
-// maxSecrets is how many secrets may sign at once. Before Format6 the sender may be one that knows only two.
-func maxSecrets(tx *shard.Tx) int {
-	return domain.MaxWebhookSecrets
-}
-
 func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook, error) {
 	w, err := findForUpdate(tx, c.By, c.ID)
 	if err != nil {
@@ -206,7 +191,7 @@ func (s *service) rotate(tx *shard.Tx, c *domain.WebhookCommand) (domain.Webhook
 
 	signing := slices.DeleteFunc(append([]time.Time{w.OverlapUntil}, w.OlderUntil...),
 		func(until time.Time) bool { return !tx.At().Before(until) })
-	if len(signing)+2 > maxSecrets(tx) {
+	if len(signing)+2 > domain.MaxWebhookSecrets {
 		return w, domain.Errorf(domain.Conflict, "Rotating again would revoke a secret that is valid until %s. Try "+
 			"again after that time.", signing[len(signing)-1].UTC().Format("2 January 2006, 15:04 UTC"))
 	}

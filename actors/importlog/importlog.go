@@ -23,7 +23,7 @@ func IsEntry(k shard.Key) bool { return len(k) == keyLength && k.Table() == tabl
 type Query struct {
 	Import domain.ID   `cbor:"1,keyasint"`
 	Slot   domain.Slot `cbor:"2,keyasint"`
-	// All includes the accounts that an undo would keep. It needs format 7.
+	// All includes the accounts that an undo would keep.
 	All bool `cbor:"3,keyasint,omitempty"`
 }
 

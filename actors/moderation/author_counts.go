@@ -23,7 +23,7 @@ func countExternalItem(tx *shard.Tx, e *evaluation) {
 	if !e.item.Event {
 		counts := row.counts()
 		incrementCount(&counts, e.decision.Status)
-		row.startProbation(tx, e.item)
+		row.startProbation(e.item)
 		row.set(counts)
 	}
 	tx.Put(countsKey(e.item.Space, e.item.Author.ID), &row)

@@ -8,14 +8,14 @@ import (
 )
 
 // Storing an item must check for unfinished erasures, and for a copy under its unscoped ID. Both are rare, and each
-// check reads the database. From [domain.Format7] on, two markers in each bucket rule them out, and stay in the read
-// cache. A missing marker means nothing.
+// check reads the database. Two markers in each bucket rule them out, and stay in the read cache. A missing marker
+// means nothing.
 const (
 	rowNoErasures = 'n' // bucket → true; an erasure deletes it when it begins
 	rowAllScoped  = 'u' // bucket → whether the bucket had no external content when the marker was written
 )
 
-// From [domain.Format8] on, a third row rules out most authors' fingerprints. It is built when it is first needed.
+// A third row rules out most authors' fingerprints. It is built when it is first needed.
 const rowFingerprinted = 'f' // bucket → authorFilter of those who have had a row in tableRemoved
 
 func markerKey(row byte, author domain.ID) shard.Key {

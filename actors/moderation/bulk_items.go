@@ -156,11 +156,11 @@ func bulkDecision(tx *shard.Tx, a *domain.BulkAction, last *domain.Decision, ite
 	}
 	switch {
 	case a.BlocksImage:
-		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(a.Reason, bulkImageReason))
+		d.SetReason(domain.ReasonOther, cmp.Or(a.Reason, bulkImageReason))
 	case a.Action == domain.BulkRemove:
-		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(a.Reason, bulkRemovedReason))
+		d.SetReason(domain.ReasonOther, cmp.Or(a.Reason, bulkRemovedReason))
 	default:
-		hold(tx.Format(), &d, domain.ReasonBulkHold, item.Post)
+		hold(&d, domain.ReasonBulkHold, item.Post)
 	}
 
 	if last.At.After(d.At) { // another node's clock is ahead

@@ -68,7 +68,7 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 	var reports storedReports
 	tx.Get(reportsKey(d.Author, d.Subject), &reports)
 	if it.Decisions[0].InTrial() && !reports.Open {
-		d.SetReason(tx.Format(), domain.ReasonOther, c.Reason)
+		d.SetReason(domain.ReasonOther, c.Reason)
 		d.Policy = c.Policy
 		appendHumanDecision(tx, d)
 		return d
@@ -97,9 +97,7 @@ func (s *service) overrule(tx *shard.Tx, c *callerDecisionCommand, it *domain.Ex
 	return d
 }
 
-var _ domain.CallerDecisionService = Client{}
-
-// RecordCallerDecision implements domain.CallerDecisionService.
+// RecordCallerDecision implements domain.ModerationService.
 func (c Client) RecordCallerDecision(ctx context.Context, r domain.RecordCallerDecision) (v domain.Verdict, err error) {
 	cmd := &callerDecisionCommand{RecordCallerDecision: r}
 	if cmd.Author, err = c.authorOf(ctx, &r.IDs); err == nil {

@@ -12,7 +12,7 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// The queries in this file find the training data of learned models. They need [domain.Format8].
+// The queries in this file find the training data of learned models.
 
 const (
 	maxReviewScan = 50_000 // human decisions that one scan examines in each shard

@@ -87,7 +87,7 @@ func sanctionsVerdict(tx *shard.Tx, c *domain.JudgeText, item *domain.Item) doma
 	d := rejectBySanction(tx, item, domain.KindText, sanction)
 	if d == nil {
 		d = &domain.Decision{Kind: domain.KindText, Status: domain.Approved}
-		applyPremoderation(tx, d, item, sanction)
+		applyPremoderation(d, item, sanction)
 	}
 	return d.Verdict()
 }

@@ -48,7 +48,7 @@ func textHash(item *domain.Item) [16]byte {
 }
 
 // plainTextHash is textHash after letter folding, in a cluster whose nodes all fold.
-func plainTextHash(tx *shard.Tx, item *domain.Item) [16]byte {
+func plainTextHash(item *domain.Item) [16]byte {
 	plain := *item
 	plain.Title = letters.Fold(item.Title)
 	plain.Text = letters.Fold(item.Text)
@@ -69,7 +69,7 @@ func filterRunes(text []byte, categories ...*unicode.RangeTable) []byte {
 func storeFingerprint(tx *shard.Tx, d *domain.Decision, rev uint32) {
 	var author storedNames
 	tx.Get(namesKey(d.Author), &author)
-	if author.Removed { // an older release would not erase it with the account
+	if author.Removed {
 		return
 	}
 
@@ -80,7 +80,7 @@ func storeFingerprint(tx *shard.Tx, d *domain.Decision, rev uint32) {
 
 	var all []fingerprint
 	tx.Get(removedKey(d.Author), &all)
-	if f := (fingerprint{plainTextHash(tx, &seen.Item), d.Subject, d.Rev}); !slices.Contains(all, f) {
+	if f := (fingerprint{plainTextHash(&seen.Item), d.Subject, d.Rev}); !slices.Contains(all, f) {
 		all = append(all, f)
 		tx.Put(removedKey(d.Author), all[max(0, len(all)-maxFingerprints):])
 		markFingerprinted(tx, d.Author)
@@ -130,7 +130,7 @@ func repeatsRemoved(tx *shard.Tx, item *domain.Item) bool {
 	var latest domain.Decision
 	tx.Get(removedKey(item.Author.ID), &all)
 	hash := textHash(item) // as earlier releases stored it
-	plainHash := plainTextHash(tx, item)
+	plainHash := plainTextHash(item)
 	for _, f := range all {
 		if f.Hash != hash && f.Hash != plainHash {
 			continue

@@ -13,12 +13,12 @@ const neutralHoldMessage = "A moderator will check it first."
 
 // setHoldReason gives a hold by a rule or a model its reason. An author who mentions their own death is not accused of
 // anything. Moderators read the finding in the outcome.
-func setHoldReason(format int, d *domain.Decision, code domain.ReasonCode, text string) {
+func setHoldReason(d *domain.Decision, code domain.ReasonCode, text string) {
 	if code != domain.ReasonImageReview && d.MentionsSelfHarm() {
 		code = domain.ReasonOther
 		text = neutralHoldMessage
 	}
-	d.SetReason(format, code, text)
+	d.SetReason(code, text)
 }
 
 // excusedByCrisis reports whether a moderator's rejection d is no strike, because its author is in crisis. last is the

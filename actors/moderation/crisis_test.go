@@ -23,7 +23,7 @@ func TestCrisisNeverWaitsForAnExternalModel(t *testing.T) {
 		route := modelRoute{ModelSettings: domain.ModelSettings{Format: tc.model}}
 		crisis := domain.RuleOutcome{Labels: []string{domain.LabelSelfHarmIntent}}
 		d := domain.Decision{Status: tc.status, Rules: []domain.RuleOutcome{crisis}}
-		if route.defersToRules(tc.format, &d) != tc.defers {
+		if route.defersToRules(&d) != tc.defers {
 			t.Errorf("want %+v", tc)
 		}
 	}

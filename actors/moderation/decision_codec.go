@@ -56,9 +56,9 @@ func loadVersions(v *shard.View, hash [16]byte, outcomes int) (versions []ruleVe
 	return versions, nil
 }
 
-// decisionCodec stores a decision with a reference to its rules' versions, from [domain.Format6] on. The reference is
-// a hash and not the generation, because the versions also depend on the item's kind and space, on canaries and on
-// fallbacks, and because shards must agree on it when a restore merges them. The fields are reused buffers.
+// decisionCodec stores a decision with a reference to its rules' versions. The reference is a hash and not the
+// generation, because the versions also depend on the item's kind and space, on canaries and on fallbacks, and because
+// shards must agree on it when a restore merges them. The fields are reused buffers.
 type decisionCodec struct {
 	stored   domain.Decision
 	versions []ruleVersion
@@ -120,9 +120,9 @@ func (*decisionCodec) Expand(v *shard.View, value any) error {
 	return err
 }
 
-// moderatedEvent returns the event of an automatic decision. From [domain.Format6] on it carries only the outcomes that
-// found something, without versions and costs: no consumer needs more, and the stored decision has the rest.
-func moderatedEvent(tx *shard.Tx, d *domain.Decision) *domain.Moderated {
+// moderatedEvent returns the event of an automatic decision. It carries only the outcomes that found something, without
+// versions and costs: no consumer needs more, and the stored decision has the rest.
+func moderatedEvent(d *domain.Decision) *domain.Moderated {
 	e := &domain.Moderated{Decision: *d}
 
 	e.Decision.Rules = nil

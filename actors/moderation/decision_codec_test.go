@@ -72,7 +72,7 @@ func TestCompactDecisionKeepsEveryField(t *testing.T) {
 	w := newWorldWith(t, shard.Command(opStore, func(tx *shard.Tx, _ *rest) (bool, error) {
 		key := decisionKey(want.Author, want.Subject, 1, 0)
 		tx.Put(key, &want)
-		event = moderatedEvent(tx, &want)
+		event = moderatedEvent(&want)
 		return tx.Get(key, &stored), nil
 	}))
 	if _, _, err := system.Command[bool](t.Context(), w.sys, Name, 0, opStore, &rest{}); err != nil {

@@ -27,13 +27,13 @@ func (s *service) checkDraft(tx *shard.Tx, c *domain.CheckDraft) ([]domain.Draft
 	if outOfFuel(judgement.Outcomes) {
 		return nil, domain.Errorf(domain.Limited, "The rules of this site are too busy to check a draft.")
 	}
-	return notesInEffect(tx.Format(), &judgement), nil
+	return notesInEffect(&judgement), nil
 }
 
 // draftItem returns a draft as the rules would see it after it is sent; see forum_events.go.
 func draftItem(tx *shard.Tx, c *domain.CheckDraft) (item *domain.Item) {
 	if c.Post != nil {
-		item = postItem(tx.Format(), c.Post, writtenAt(&c.Post.Content), c.Topic)
+		item = postItem(c.Post, writtenAt(&c.Post.Content), c.Topic)
 	} else {
 		item = withTopic(commentItem(c.Comment, writtenAt(&c.Comment.Content)), c.Topic)
 		markOnTopic(item, c.OnTopicLink)
@@ -54,7 +54,7 @@ func draftItem(tx *shard.Tx, c *domain.CheckDraft) (item *domain.Item) {
 }
 
 // notesInEffect adjusts the notes like the outcomes that they belong to; see [service.adjustOutcomes].
-func notesInEffect(format int, j *domain.Judgement) (notes []domain.DraftNote) {
+func notesInEffect(j *domain.Judgement) (notes []domain.DraftNote) {
 	for _, note := range j.Notes {
 		o := &j.Outcomes[slices.IndexFunc(j.Outcomes, func(o domain.RuleOutcome) bool { return o.Rule == note.Rule })]
 		if o.Exempt {
@@ -65,7 +65,7 @@ func notesInEffect(format int, j *domain.Judgement) (notes []domain.DraftNote) {
 			note.Action = domain.NoteHold
 		}
 		if note.Message == "" {
-			_, note.Message = ruleReason(format, o)
+			_, note.Message = ruleReason(o)
 		}
 		note.Rule = ""
 		notes = append(notes, note)

@@ -24,11 +24,11 @@ func SampleComment(space, text string, at time.Time) *domain.Item {
 
 // DryRun returns the decision that follows from the rules' outcomes alone. It reads no state, so it knows nothing of
 // sanctions, spam waves or models.
-func DryRun(format int, item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
+func DryRun(item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
 	applyExemptions(&domain.Judgement{Outcomes: outcomes})
-	d := conclude(format, item, outcomes)
+	d := conclude(item, outcomes)
 	if d.Status == domain.Approved {
-		applyPremoderationRules(format, d, item)
+		applyPremoderationRules(d, item)
 	}
 	return d
 }

@@ -14,9 +14,8 @@ const tableEarly = 'A'
 
 func earlyKey(author domain.ID) shard.Key { return shard.KeyAt(tableEarly, author.Slot()) }
 
-// markEarly raises the slot's marker for a moderator's decision that precedes the automatic one. It does so under every
-// cluster format, because this node may hear of an upgrade later than the one that accepted the comment. Older releases
-// ignore the marker, and it holds no personal data.
+// markEarly raises the slot's marker for a moderator's decision that precedes the automatic one. Older releases ignore
+// the marker, and it holds no personal data.
 func markEarly(tx *shard.Tx, d *domain.Decision) {
 	if d.Kind == domain.KindComment && !markedEarly(tx, d.Author, d.Subject) &&
 		!tx.Has(decisionKey(d.Author, d.Subject, 1, 0)) {
@@ -30,9 +29,9 @@ func markedEarly(tx *shard.Tx, author, comment domain.ID) bool {
 	return tx.Get(earlyKey(author), &latest) && comment.Time().UnixMilli() <= latest
 }
 
-// surelyUndecided reports whether nothing can have been decided about a new comment whose event arrives in order.
-// A comment from before [domain.Format6] has no epoch, and an older release may have decided about it without a
-// marker. If the comment is from an earlier epoch, the tickets service may know a decision that a recovery lost here.
+// surelyUndecided reports whether nothing can have been decided about a new comment whose event arrives in order. A
+// comment from before format 6 has no epoch, and an older release may have decided about it without a marker. If the
+// comment is from an earlier epoch, the tickets service may know a decision that a recovery lost here.
 func surelyUndecided(tx *shard.Tx, e *domain.CommentCreated) bool {
 	return e.Epoch == tx.Epoch() && !markedEarly(tx, e.Comment.Author.ID, e.Comment.ID)
 }

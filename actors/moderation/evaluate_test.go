@@ -40,7 +40,7 @@ func TestConclude(t *testing.T) {
 		{"one abstains", append(out(domain.ActionNone), domain.RuleOutcome{Rule: "a", Abstain: true}),
 			domain.Approved, ""},
 	} {
-		d := conclude(domain.Format8, item, tc.rules)
+		d := conclude(item, tc.rules)
 		if d.Status != tc.want || d.Reason != tc.why || d.Subject != item.ID || d.Rev != 2 || d.Author != item.Author.ID ||
 			d.Kind != item.Kind {
 			t.Errorf("%s: %v %q, want %v %q", tc.name, d.Status, d.Reason, tc.want, tc.why)

@@ -25,12 +25,12 @@ type storedEvidence struct {
 	Content domain.Digest `cbor:"10,keyasint,omitzero"`
 	// Deleted means that the caller deleted this external content, as opposed to its retention period ending.
 	Deleted bool `cbor:"170,keyasint,omitempty"`
-	// Unscoped replaces Outside when the text is gone, from [domain.Format7] on. See unscopedID.
+	// Unscoped replaces Outside when the text is gone. See unscopedID.
 	Unscoped domain.ID `cbor:"280,keyasint,omitzero"`
 }
 
 // unscopedID returns the [domain.OutsideText.ItemID] of external content, by which replies quote it. It is zero for a
-// post or comment, and for content that was removed before [domain.Format7].
+// post or comment, and for content that was removed before format 7.
 func (e *storedEvidence) unscopedID() domain.ID {
 	if e.Outside != nil {
 		return e.Outside.ItemIDOf(e.Item.Author.ID)

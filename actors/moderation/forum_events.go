@@ -9,7 +9,7 @@ import (
 // it instead.
 func (s *service) postCreated(tx *shard.Tx, _ *domain.Event, e *domain.PostCreated) error {
 	usePostImages(tx, &e.Post)
-	item := postItem(tx.Format(), &e.Post, e.Post.CreatedAt, nil)
+	item := postItem(&e.Post, e.Post.CreatedAt, nil)
 	if imported := !e.By.IsZero(); imported {
 		s.profiles.changed()
 		restoreDecisions(tx, item, &e.Post.Content, e.By, e.Restored)
@@ -48,15 +48,15 @@ func (s *service) postEdited(tx *shard.Tx, ev *domain.Event, e *domain.PostEdite
 
 	usePostImages(tx, p)
 	if e.Restored != nil {
-		replaceDecisions(tx, postItem(tx.Format(), p, p.CreatedAt, e.Topic), &p.Content, e.By, e.Restored)
+		replaceDecisions(tx, postItem(p, p.CreatedAt, e.Topic), &p.Content, e.By, e.Restored)
 		return nil
 	}
 	if imported := !e.By.IsZero(); imported {
-		recordImportedDecision(tx, postItem(tx.Format(), p, p.CreatedAt, e.Topic), &p.Content, e.By)
+		recordImportedDecision(tx, postItem(p, p.CreatedAt, e.Topic), &p.Content, e.By)
 		return nil
 	}
 
-	item := postItem(tx.Format(), p, writtenAt(&p.Content), e.Topic)
+	item := postItem(p, writtenAt(&p.Content), e.Topic)
 	e.Email.AddTo(item)
 	trackStaffTags(tx, e)
 	addCurrentTags(tx, item, nil)

@@ -147,7 +147,7 @@ func appendHumanDecision(tx *shard.Tx, d *domain.Decision) bool {
 		number = numberOf(k) + 1 // not a count, because an undo leaves a gap
 		overruled = one.Prevails() && decidedAfter(tx, one.At, d.At)
 		d.Event = one.Event
-		notePublished(tx, d, &one)
+		notePublished(d, &one)
 		noteRestorable(tx, d, &one)
 		return true
 	})

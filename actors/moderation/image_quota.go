@@ -17,7 +17,7 @@ type uploadQuota struct {
 	Since time.Time `cbor:"1,keyasint"`
 	Count int       `cbor:"2,keyasint"`
 	Space string    `cbor:"3,keyasint,omitempty"` // of the last upload, so that the row is deleted with that space
-	Bytes int64     `cbor:"4,keyasint,omitempty"` // from Format8 on
+	Bytes int64     `cbor:"4,keyasint,omitempty"`
 }
 
 // chargeQuota counts a new upload, or returns Limited.

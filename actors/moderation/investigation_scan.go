@@ -56,7 +56,7 @@ type ScanFilter struct {
 	Reports  bool `cbor:"4,keyasint,omitempty"`
 	// Rules limits the loaded results to those of these plugins, if it is not empty.
 	Rules []string `cbor:"5,keyasint,omitempty"`
-	// Quotes also selects comments by their verified quotes. It needs [domain.Format9].
+	// Quotes also selects comments by their verified quotes.
 	Quotes bool `cbor:"491,keyasint,omitempty"`
 }
 

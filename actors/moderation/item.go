@@ -10,12 +10,12 @@ import (
 
 // postItem returns a post's current revision as rules see it. at is when the revision was written. If topic is nil,
 // the post is its own topic.
-func postItem(format int, p *domain.Post, at time.Time, topic *domain.TopicFacts) *domain.Item {
+func postItem(p *domain.Post, at time.Time, topic *domain.TopicFacts) *domain.Item {
 	if topic == nil {
 		topic = &domain.TopicFacts{Category: p.Category}
 	}
 	if topic != nil && topic.ID.IsZero() {
-		topic = topic.Dated(p, format)
+		topic = topic.Dated(p)
 	}
 
 	item := newItem(&domain.Item{

@@ -10,8 +10,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// External content is partitioned by its author. From [domain.Format7] on, an index finds the author of an item by the
-// caller's ID for the item alone. A row lives as long as the revision's text, in the author's bucket (see jobSlots).
+// External content is partitioned by its author. An index finds the author of an item by the caller's ID for the item
+// alone. A row lives as long as the revision's text, in the author's bucket (see jobSlots).
 const tableItemIndex = 'i' // bucket, slug, 0, hash of the key(8), author id, revision(4) → true
 
 func itemIndexPrefix(bucket domain.Slot, ids *domain.OutsideText) shard.Key {

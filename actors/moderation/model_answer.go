@@ -52,7 +52,6 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	old := &p.decision
 	item := &p.evidence.Item
 	answer.Trigger = p.Trigger
-	answer.Refused = answer.Refused
 	answer.UncheckedImages = uint8(max(len(item.Images())-int(answer.CheckedImages), 0))
 	if earlier := item.ModelAnswer(); earlier != nil && earlier.Embedding != nil {
 		answer.Embedding = earlier.Embedding // learned models still read it
@@ -75,7 +74,7 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 		}
 	}
 
-	d := concludeWithAnswer(tx.Format(), p, j.Outcomes, o, &answer)
+	d := concludeWithAnswer(p, j.Outcomes, o, &answer)
 	d.Kind = old.Kind
 	d.Generation = generation
 	d.Model = withoutRationale(answer)
@@ -96,7 +95,7 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 	recount(tx, d, old.Status)
 	if len(j.Shadows) > 0 {
 		shadows := domain.Judgement{Shadows: j.Shadows}
-		s.stats.count(tx, keyOf(d), itemForSamples(tx, item, d.ID, &shadows), &shadows)
+		s.stats.count(tx, keyOf(d), itemForSamples(item, d.ID, &shadows), &shadows)
 	}
 	announceAnswer(tx, p, d)
 	return nil
@@ -105,32 +104,32 @@ func (s *service) applyAnswer(tx *shard.Tx, p *pendingRequest, answer domain.Mod
 // concludeWithAnswer combines the rules' outcomes and the model's outcome, own, into a decision. If the model left
 // images unchecked, held content stays held even if the rules now approve it. The exception is ReasonModelWait: that
 // content was already approved, and was held only until the answer arrived.
-func concludeWithAnswer(format int, p *pendingRequest, rules []domain.RuleOutcome, own domain.RuleOutcome,
+func concludeWithAnswer(p *pendingRequest, rules []domain.RuleOutcome, own domain.RuleOutcome,
 	a *domain.ModelAnswer) *domain.Decision {
 	old := &p.decision
 	item := &p.evidence.Item
-	d := conclude(format, item, append(rules, own))
+	d := conclude(item, append(rules, own))
 	if a.UncheckedImages == 0 || d.Status != domain.Approved || old.Status != domain.Held ||
 		old.ReasonCode() == domain.ReasonModelWait {
-		explainModelHold(format, d, a)
+		explainModelHold(d, a)
 		return d
 	}
 
 	own.Action = domain.ActionHold
 	own.Detail = old.Reason
-	d = conclude(format, item, append(rules, own))
+	d = conclude(item, append(rules, own))
 	if own.Failure == "" {
-		d.SetReason(format, old.ReasonCode(), old.Reason)
+		d.SetReason(old.ReasonCode(), old.Reason)
 	}
 	return d
 }
 
 // explainModelHold gives d the reason that follows from an answer, if the answer is what holds the content.
-func explainModelHold(format int, d *domain.Decision, a *domain.ModelAnswer) {
+func explainModelHold(d *domain.Decision, a *domain.ModelAnswer) {
 	if o := d.Deciding(); a != nil && a.Verdict == domain.ModelViolation && d.Status == domain.Held && o != nil &&
 		o.Rule == domain.ModelRule {
 		code, text := holdReason(a)
-		setHoldReason(format, d, code, text)
+		setHoldReason(d, code, text)
 	}
 }
 
@@ -141,7 +140,7 @@ func announceAnswer(tx *shard.Tx, p *pendingRequest, d *domain.Decision) {
 		return
 	}
 
-	e := withMessages(tx, moderatedEvent(tx, d))
+	e := withMessages(tx, moderatedEvent(d))
 	unchanged := d.Verdict().Action == old.Verdict().Action && d.Review == old.Review && e.Messages == nil
 	if !p.Waiting && unchanged {
 		return

@@ -22,7 +22,7 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 		if route.Format != domain.ModelFormatLocal || !routable(d, item) {
 			continue
 		}
-		check := &domain.ModelCheck{Endpoint: route.Name, Trigger: route.trigger(tx.Format(), d, item)}
+		check := &domain.ModelCheck{Endpoint: route.Name, Trigger: route.trigger(d, item)}
 		if check.Trigger == "" {
 			continue
 		}
@@ -31,10 +31,10 @@ func (s *service) modelCheck(tx *shard.Tx, d *domain.Decision, item *domain.Item
 			for i := range outcomes {
 				outcomes[i].Exempt = outcomes[i].Exempt || slices.Contains(held, outcomes[i].Rule)
 			}
-			released := conclude(tx.Format(), item, outcomes)
+			released := conclude(item, outcomes)
 			released.ID = d.ID
 			released.Kind = d.Kind
-			s.holdUntrustedAuthor(tx, released, item, sanction)
+			s.holdUntrustedAuthor(released, item, sanction)
 			if released.Status == domain.Approved {
 				released.SetApplied(requestedMessages(released), nil)
 				check.Released = new(released.Verdict())
@@ -57,7 +57,7 @@ func ApplyModelAnswer(v domain.Verdict, s *domain.ModelSettings, a *domain.Model
 	case o.Action == domain.ActionHold && v.Action < domain.ActionHold:
 		v.Action = domain.ActionHold
 		v.Messages = nil
-		_, v.Reason = outcomeReason(domain.Format8, &o, "")
+		_, v.Reason = outcomeReason(&o, "")
 		if v.MentionsSelfHarm() {
 			v.Reason = neutralHoldMessage
 		}
@@ -76,8 +76,7 @@ type recountCommand struct {
 	To          domain.Status `cbor:"5,keyasint"`
 }
 
-// recountCheck moves one stateless check from one status to another in its author's counts. It fails before
-// [domain.Format7].
+// recountCheck moves one stateless check from one status to another in its author's counts.
 func recountCheck(tx *shard.Tx, c *recountCommand) (struct{}, error) {
 	if tx.Has(countsKey(c.Space, c.Author)) { // else the author or the space was erased in the meantime
 		recount(tx, &domain.Decision{Space: c.Space, Author: c.Author, Status: c.To}, c.From)

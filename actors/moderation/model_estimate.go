@@ -12,7 +12,6 @@ import (
 type CallScan struct {
 	// Endpoints are in the order in which they are tried. The calls of the last one are counted, even if it is disabled.
 	Endpoints []domain.ModelEndpoint
-	Format    int // of the cluster
 	Since     time.Time
 	Limit     int // of the revisions that are read
 }
@@ -44,7 +43,7 @@ func (c Client) PastModelCalls(ctx context.Context, q CallScan) (calls []time.Ti
 		}
 
 		read++
-		if receiver(routes, q.Format, past) == len(routes)-1 {
+		if receiver(routes, past) == len(routes)-1 {
 			calls = append(calls, from)
 		}
 	}
@@ -53,7 +52,7 @@ func (c Client) PastModelCalls(ctx context.Context, q CallScan) (calls []time.Ti
 
 // receiver returns the index of the route that would get a past revision, or -1. It follows [service.routeToModel] and
 // [service.routeReport].
-func receiver(routes []modelRoute, format int, past *Case) int {
+func receiver(routes []modelRoute, past *Case) int {
 	d := withoutModelOutcome(past.Was)
 	item := &past.Evidence.Item
 	reports := 0
@@ -63,7 +62,7 @@ func receiver(routes []modelRoute, format int, past *Case) int {
 	}
 
 	if routable(&d, item) {
-		if i := slices.IndexFunc(routes, func(r modelRoute) bool { return r.trigger(format, &d, item) != "" }); i >= 0 {
+		if i := slices.IndexFunc(routes, func(r modelRoute) bool { return r.trigger(&d, item) != "" }); i >= 0 {
 			return i
 		}
 	}

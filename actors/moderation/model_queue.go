@@ -30,16 +30,15 @@ type ModelRequest struct {
 	HoldOnFailure bool     `cbor:"9,keyasint,omitempty"`
 	Release       []string `cbor:"10,keyasint,omitempty"` // the rules whose holds a clean answer lifts
 
-	// From [domain.Format7] on:
 	HoldOnRefusal bool      `cbor:"11,keyasint,omitempty"`
 	Sender        domain.ID `cbor:"12,keyasint,omitzero"` // the author, or the user whose report caused the request
 
-	LimitedScore uint16 `cbor:"16,keyasint,omitempty"` // see [LimitedScore]; from [domain.Format9] on
+	LimitedScore uint16 `cbor:"16,keyasint,omitempty"` // see [LimitedScore]
 
-	Embed bool `cbor:"13,keyasint,omitempty"` // a learned model needs the embedding; from [domain.Format8] on
+	Embed bool `cbor:"13,keyasint,omitempty"` // a learned model needs the embedding
 
-	AllowSwearing bool `cbor:"15,keyasint,omitempty"` // the rules allow swearing; from [domain.Format9] on
-	Crisis        bool `cbor:"14,keyasint,omitempty"` // see [domain.Decision.Crisis]; from [domain.Format9] on
+	AllowSwearing bool `cbor:"15,keyasint,omitempty"` // the rules allow swearing
+	Crisis        bool `cbor:"14,keyasint,omitempty"` // see [domain.Decision.Crisis]
 }
 
 // Account identifies whose share of the queue, the calls and the budget a request uses. Requests without a Sender share

@@ -91,7 +91,7 @@ type routesCommand struct {
 	Routes      modelRoutes `cbor:"2,keyasint"`
 }
 
-// takeModelRoutes stores the routes if they are newer than the shard's copy. It fails before [domain.Format6].
+// takeModelRoutes stores the routes if they are newer than the shard's copy.
 func (s *service) takeModelRoutes(tx *shard.Tx, c *routesCommand) (struct{}, error) {
 	var have modelRoutes
 	tx.Get(modelRoutesKey(), &have)
@@ -127,7 +127,7 @@ func (s *service) routeReport(tx *shard.Tx, d *domain.Decision, item *domain.Ite
 	reports := len(reporters)
 	i := slices.IndexFunc(routes, func(r modelRoute) bool {
 		return r.Covers(d.Space) && r.wantsReports(reports) && r.supersedes(earlier) && !r.seesNothing(item) &&
-			!r.defersToRules(tx.Format(), d)
+			!r.defersToRules(d)
 	})
 	if i >= 0 && !tx.Has(modelRequestKey(d.ID)) {
 		s.enqueue(tx, &routes[i], routes[i].request(tx, d, domain.ModelTriggerReport, reporters[reports-1]))
@@ -150,8 +150,8 @@ func AllowsEstimate(trigger string) bool {
 // trigger returns the first of the route's conditions that sends a decision's content to the model, or "". Held content
 // qualifies only if [modelRoute.heldByScore] finds its rules and the model would receive all of its images. Otherwise
 // no answer could release it, so its ticket should not wait.
-func (r *modelRoute) trigger(format int, d *domain.Decision, item *domain.Item) string {
-	if !r.Covers(d.Space) || r.seesNothing(item) || r.defersToRules(format, d) {
+func (r *modelRoute) trigger(d *domain.Decision, item *domain.Item) string {
+	if !r.Covers(d.Space) || r.seesNothing(item) || r.defersToRules(d) {
 		return ""
 	}
 	if d.Status == domain.Held && (r.heldByScore(d) == nil || !r.seesImages(item)) {
@@ -181,9 +181,8 @@ const labelThreatPhrase = "threat_phrase"
 
 // defersToRules reports whether the model is kept out of a decision. The local model would release plain threats that
 // it does not recognize. No model is asked about a crisis that is held, because its urgent ticket must not wait, and a
-// release would exempt the outcome that reports it. Before [domain.Format9], a request cannot tell the local model of a
-// crisis, so the model would take the author's despair for abuse.
-func (r *modelRoute) defersToRules(format int, d *domain.Decision) bool {
+// release would exempt the outcome that reports it.
+func (r *modelRoute) defersToRules(d *domain.Decision) bool {
 	if d.Crisis() {
 		return d.Status == domain.Held
 	}

@@ -139,7 +139,7 @@ func TestModelSampleIsDeterministic(t *testing.T) {
 		route := modelRoute{testEndpoint, domain.ModelSettings{DefaultSpace: true, SamplePercent: 10}}
 		for i := range 2_000 {
 			item := domain.Item{ID: domain.NewID(0, noon, uint64(i))}
-			if route.trigger(domain.Format9, &domain.Decision{}, &item) != "" {
+			if route.trigger(&domain.Decision{}, &item) != "" {
 				picked = append(picked, i)
 			}
 		}

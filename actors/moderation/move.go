@@ -8,8 +8,8 @@ import (
 )
 
 // itemMoved transfers an item's decisions, evidence and strikes to its new space, so that the bans, the recalls and the
-// deletion of that space reach the item, and those of the old space do not. From Format10 on, the author's counts
-// follow the item. Quality samples measure the old space's rules, and are dropped.
+// deletion of that space reach the item, and those of the old space do not. The author's counts follow the item.
+// Quality samples measure the old space's rules, and are dropped.
 func itemMoved(tx *shard.Tx, _ *domain.Event, e *domain.ItemMoved) error {
 	defer trackCounts(tx, e.Author, e.Subject)()
 

@@ -8,8 +8,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// trackApprovals is [trackCounts] for external content, and before Format10. These counts otherwise follow only
-// automatic decisions, which never approve pre-moderated content, so its author would stay a newcomer forever.
+// trackApprovals is [trackCounts] for external content. These counts otherwise follow only automatic decisions, which
+// never approve pre-moderated content, so its author would stay a newcomer forever.
 func trackApprovals(tx *shard.Tx, author, subject domain.ID) (update func()) {
 	before := premoderatedRevisions(tx, author, subject)
 	return func() {

@@ -9,12 +9,12 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// Authors can earn the rules' approvals at will, so from Format10 on, rules also learn whether these approvals are
-// recent, and whether a moderator has given one.
+// Authors can earn the rules' approvals at will, so rules also learn whether these approvals are recent, and whether a
+// moderator has given one.
 
 // startProbation records the time of an item that may become its author's first approved one. Call it before counting
-// the item. Authors who had approved items before Format10, or whose items were imported, never get such a time.
-func (c *storedCounts) startProbation(tx *shard.Tx, item *domain.Item) {
+// the item. Authors who had approved items before format 10, or whose items were imported, never get such a time.
+func (c *storedCounts) startProbation(item *domain.Item) {
 	at := item.At.Unix()
 	if c.Approved == 0 || at < c.FirstApproval {
 		c.FirstApproval = at

@@ -171,7 +171,7 @@ func (s *service) addSample(tx *shard.Tx, d *domain.Decision, x *storedSample) b
 	x.At = tx.Now()
 	id := x.id()
 	key := sampleKey(x.Space, id)
-	backlog := backlogOf(tx, x)
+	backlog := backlogOf(x)
 	if s.backlogFull(s.backlog(&tx.View, x.Space, id.Slot(), backlog)) || tx.Has(key) {
 		return false
 	}
@@ -210,9 +210,9 @@ func (s *service) buckets(slot domain.Slot) (all []domain.Slot) {
 	return all
 }
 
-// backlogOf names the backlog for a new sample. From Format8 on, each group of each trial has its own, so that neither
-// a larger group nor a later trial crowds out its samples. All other samples share the backlog nil.
-func backlogOf(tx *shard.Tx, x *storedSample) []byte {
+// backlogOf names the backlog for a new sample. Each group of each trial has its own, so that neither a larger group
+// nor a later trial crowds out its samples. All other samples share the backlog nil.
+func backlogOf(x *storedSample) []byte {
 	if x.Trial == 0 {
 		return nil
 	}

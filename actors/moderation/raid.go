@@ -24,7 +24,7 @@ type raidCheck struct {
 
 // mayBeNewcomer reports whether raid detection or a lockdown can apply to an item, without reading the state.
 // Neither applies to an event.
-func (s *service) mayBeNewcomer(tx *shard.Tx, item *domain.Item, kind domain.ItemKind) bool {
+func (s *service) mayBeNewcomer(item *domain.Item, kind domain.ItemKind) bool {
 	imported := kind != domain.KindText && item.ID.Timeless()
 	return item.ByNewAccount() && !imported && !item.Event && s.raids != nil
 }
@@ -39,7 +39,7 @@ func (s *service) checkRaid(tx *shard.Tx, item *domain.Item, kind domain.ItemKin
 	}
 
 	backfilled := kind == domain.KindText && tx.At().Sub(item.At) > maxRaidDelay
-	if !s.mayBeNewcomer(tx, item, kind) || s.raids.Site().RaidDetectionOff || backfilled {
+	if !s.mayBeNewcomer(item, kind) || s.raids.Site().RaidDetectionOff || backfilled {
 		return raidCheck{}
 	}
 
@@ -109,17 +109,17 @@ func (r raidCheck) apply(tx *shard.Tx, d *domain.Decision) {
 	c.Rejected = d.Status == domain.Rejected
 	c.Held = r.hold && !c.Rejected
 	if c.Held {
-		holdForRaid(tx, d, &c.Copy)
+		holdForRaid(d, &c.Copy)
 	}
 
 	tx.Emit(c)
 }
 
 // holdForRaid marks d as part of a raid, and holds it if it was approved. An existing hold keeps its reason.
-func holdForRaid(tx *shard.Tx, d *domain.Decision, c *domain.RaidCopy) {
+func holdForRaid(d *domain.Decision, c *domain.RaidCopy) {
 	d.Raid = true
 	if d.Status == domain.Approved {
-		hold(tx.Format(), d, domain.ReasonRaid, c.Post)
+		hold(d, domain.ReasonRaid, c.Post)
 	}
 }
 

@@ -129,7 +129,7 @@ func historyOf(tx *shard.Tx, c *domain.RaidCopy, ticket domain.ID) (h copyHistor
 func (h *copyHistory) hold(tx *shard.Tx, c *domain.RaidCopy, text *domain.OutsideText) {
 	if d := h.automatic; !d.Raid {
 		d.Basis.Published = d.WasPublished()
-		holdForRaid(tx, &d, c)
+		holdForRaid(&d, c)
 		if !h.superseded {
 			tx.Delete(unaskedKey(c.Author, c.Subject))
 		}

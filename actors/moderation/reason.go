@@ -35,16 +35,16 @@ var holdMessages = map[domain.ReasonCode]string{
 const noReason = "The moderator did not give a reason."
 
 // hold turns d into a hold with the message of a code. post is the item's post, if it is a comment.
-func hold(format int, d *domain.Decision, code domain.ReasonCode, post domain.ID) {
+func hold(d *domain.Decision, code domain.ReasonCode, post domain.ID) {
 	d.Status = domain.Held
 	d.Post = post
 	d.Review = false
-	d.SetReason(format, code, holdMessages[code])
+	d.SetReason(code, holdMessages[code])
 }
 
 // outcomeReason returns the reason that the author reads for the deciding outcome. If the rule has no message, the
 // reason is defaultPrefix followed by the rule's name. A failure and a hold by an image hash list get generic messages.
-func outcomeReason(format int, o *domain.RuleOutcome, defaultPrefix string) (domain.ReasonCode, string) {
+func outcomeReason(o *domain.RuleOutcome, defaultPrefix string) (domain.ReasonCode, string) {
 	switch {
 	case o.Failure != "":
 		return domain.ReasonOther, "It could not be checked automatically."
@@ -85,9 +85,9 @@ func reject(tx *shard.Tx, d *domain.Decision, t *domain.Ticket, defaultReason st
 	standing := standingReason(tx, d)
 	d.Status = domain.Rejected
 	if t.Kind == domain.TicketAppeal {
-		d.SetReason(tx.Format(), domain.ReasonAppealDenied, domain.DeniedAppealReason(standing, t.Note))
+		d.SetReason(domain.ReasonAppealDenied, domain.DeniedAppealReason(standing, t.Note))
 	} else {
-		d.SetReason(tx.Format(), domain.ReasonOther, cmp.Or(t.Note, standing, defaultReason))
+		d.SetReason(domain.ReasonOther, cmp.Or(t.Note, standing, defaultReason))
 	}
 	citeRejection(tx, d, t, standing)
 }

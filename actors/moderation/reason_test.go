@@ -109,7 +109,7 @@ func TestNoteIsNotMistakenForADeniedAppeal(t *testing.T) {
 func TestRuleIsNotMistakenForABuiltInHold(t *testing.T) {
 	for _, format := range []int{domain.Format7, domain.Format8} {
 		for code, text := range holdMessages {
-			d := conclude(format, &domain.Item{},
+			d := conclude(&domain.Item{},
 				[]domain.RuleOutcome{{Rule: "r", Action: domain.ActionHold, Detail: text}})
 			if d.ReasonCode() == code || d.Reason != text {
 				t.Errorf("format %d: a rule's %q has the code %q", format, d.Reason, d.ReasonCode())

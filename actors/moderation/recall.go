@@ -37,7 +37,7 @@ type storedRecall struct {
 	Recall domain.Recall `cbor:"1,keyasint"`
 	Cursor scanCursor    `cbor:"2,keyasint"` // where the current phase continues
 	Undo   undoScope     `cbor:"3,keyasint,omitzero"`
-	// Labels says that the recall also covers author labels, as it does from [domain.Format9] on.
+	// Labels says that the recall also covers author labels. One from before format 9 does not.
 	Labels bool `cbor:"710,keyasint,omitempty"`
 }
 
@@ -91,7 +91,7 @@ func startRecall(tx *shard.Tx, c *domain.StartRecall) (none domain.Recall, err e
 	}
 
 	r := storedRecall{Recall: domain.Recall{ID: c.ID, Filter: f, State: domain.RecallRunning, By: c.By.ID, At: tx.At()}}
-	r.Labels = true
+	r.Labels = true // a recall from before format 9 leaves labels alone
 	putRecall(tx, &r)
 	tx.Put(recallKey(0, rowSpace, []byte(f.Space), []byte{0}, c.ID[:]), true)
 	return r.Recall, nil

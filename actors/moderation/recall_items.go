@@ -100,8 +100,8 @@ func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEviden
 	}
 
 	keepStatefulVerdicts(&judged, old, e.Reads, recalled)
-	d = conclude(tx.Format(), &e.Item, judged.Outcomes)
-	explainModelHold(tx.Format(), d, old.Model)
+	d = conclude(&e.Item, judged.Outcomes)
+	explainModelHold(d, old.Model)
 	d.Kind = old.Kind
 	d.Generation = generation
 	d.Editor = old.Editor
@@ -111,7 +111,7 @@ func (s *service) reconsider(tx *shard.Tx, old *domain.Decision, e *storedEviden
 	case d.Status == domain.Rejected || failed || removedByBan(tx, &e.Item):
 		d.Status = old.Status
 	case old.Status == domain.Rejected && raidMatchOf(tx, d, &e.Item) != 0:
-		holdForRaid(tx, d, &domain.RaidCopy{Post: e.Item.Post})
+		holdForRaid(d, &domain.RaidCopy{Post: e.Item.Post})
 		d.Raid = old.Basis.RaidMatch != 0 // otherwise its raid is not known, and it gets a ticket of its own
 	}
 	return d, judged.Reads, nil

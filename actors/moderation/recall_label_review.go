@@ -20,7 +20,6 @@ type labelReview struct {
 	service *service
 	tx      *shard.Tx
 	filter  *domain.RecallFilter
-	enabled bool                     // if false, a recall acts as it did before [domain.Format10]
 	authors map[string]*authorReview // by the key of the labels
 	micros  int                      // that rules have taken
 	err     error                    // of the first evaluation that failed; the command must fail with it
@@ -41,13 +40,12 @@ type grantID struct {
 	name, rule, match string
 }
 
-// newLabelReview starts a review. filter is nil in a command from an earlier release.
+// newLabelReview starts a review.
 func (s *service) newLabelReview(tx *shard.Tx, filter *domain.RecallFilter) *labelReview {
 	return &labelReview{
 		service: s,
 		tx:      tx,
 		filter:  filter,
-		enabled: filter != nil,
 		authors: map[string]*authorReview{},
 	}
 }
@@ -69,7 +67,7 @@ func (r *labelReview) author(id domain.ID, space string) *authorReview {
 // withoutIgnored returns the input of the decision d without the labels that the recall ignores, and reports whether
 // it had any. e stays unchanged.
 func (r *labelReview) withoutIgnored(d *domain.Decision, e *storedEvidence) (_ *storedEvidence, changed bool) {
-	if !r.enabled || !hasAuthorLabels(&e.Item) {
+	if !hasAuthorLabels(&e.Item) {
 		return e, false
 	}
 
@@ -186,9 +184,6 @@ func (a *authorReview) expiredGrants() []labelGrant {
 // withdraws reports whether the recall ends a grant: the current rules no longer ask for it, and it is either from the
 // recalled rule or the result of another label that the recall ignores.
 func (a *authorReview) withdraws(g *labelGrant) bool {
-	if !a.enabled {
-		return g.selectedBy(a.filter) && !g.Stopped
-	}
 	if g.Subject.IsZero() {
 		return g.selectedBy(a.filter)
 	}

@@ -26,11 +26,11 @@ type RecentFilter struct {
 	Rule  string `cbor:"2,keyasint,omitempty"`
 	// Outcomes is passed on as [Query.Outcomes].
 	Outcomes bool `cbor:"3,keyasint,omitempty"`
-	// Judgments selects each revision's first decision, with complete outcomes and with Case.Judgments. It requires
-	// [domain.Format7]. Like History, it leaves out events.
+	// Judgments selects each revision's first decision, with complete outcomes and with Case.Judgments. Like History,
+	// it leaves out events.
 	Judgments bool `cbor:"30,keyasint,omitempty"`
 	// History selects each revision's first decision with Case.History, and makes [domain.FirstSpace] mean the default
-	// space alone. It requires [domain.Format8].
+	// space alone.
 	History bool `cbor:"31,keyasint,omitempty"`
 	// Until, if set, is where the scan starts.
 	Until time.Time `cbor:"-"`
@@ -66,7 +66,7 @@ type recentQuery struct {
 	Before domain.ID    `cbor:"4,keyasint"` // exclusive; its slot is ignored
 	// Only, if set, asks for the case of this decision instead of a page.
 	Only  domain.ID   `cbor:"5,keyasint,omitzero"`
-	Also  []domain.ID `cbor:"6,keyasint,omitempty"` // more like Only, from [domain.Format8] on
+	Also  []domain.ID `cbor:"6,keyasint,omitempty"` // more like Only
 	local bool
 	first bool // no page of the shard precedes it
 	limit int  // of the cases in a local page; 0 is none

@@ -135,7 +135,7 @@ func (r *Reconstruction) Evaluate(v *domain.Variant) *domain.Decision {
 			o.Exempt = true
 		}
 	}
-	return conclude(domain.Format8, &v.Item, j.Outcomes) // the result is never stored
+	return conclude(&v.Item, j.Outcomes) // the result is never stored
 }
 
 // Input opens the reconstruction, which must have no Note, and returns what the plugin of the i-th outcome had.

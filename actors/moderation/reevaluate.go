@@ -86,9 +86,9 @@ func (s *service) reapplyOverrides(tx *shard.Tx, d *domain.Decision, item *domai
 
 	switch {
 	case raidMatchOf(tx, d, item) == domain.RaidMatchText:
-		hold(tx.Format(), d, domain.ReasonRaid, item.Post)
+		hold(d, domain.ReasonRaid, item.Post)
 	case evidenceLacksHiddenText(tx, d):
-		hold(tx.Format(), d, domain.ReasonUndecided, item.Post)
+		hold(d, domain.ReasonUndecided, item.Post)
 	}
 }
 
@@ -98,12 +98,12 @@ func (s *service) reapplyHolds(tx *shard.Tx, d *domain.Decision, item *domain.It
 	if held := holdIfRemovedBefore(tx, d, item, decisionsBeforeApprovedEdit(tx, d)); held {
 		return
 	}
-	s.holdUntrustedAuthor(tx, d, item, sanctionOn(tx, item))
+	s.holdUntrustedAuthor(d, item, sanctionOn(tx, item))
 }
 
 // raidMatchOf returns whether the revision of d shares its text or only a linked domain with a raid that has not held
-// it, or 0 if neither. The stored standing decision normally records that. If it does not, as before [domain.Format7],
-// the counts in the item's signals decide, and those miss a raid's first copies.
+// it, or 0 if neither. The stored standing decision normally records that. If it does not, as in old data, the counts
+// in the item's signals decide, and those miss a raid's first copies.
 func raidMatchOf(tx *shard.Tx, d *domain.Decision, item *domain.Item) domain.RaidMatch {
 	noted := lastDecision(&tx.View, d.Author, d.Subject, d.Rev).Basis.RaidMatch
 	switch s := item.Signals; {
@@ -121,7 +121,7 @@ func raidMatchOf(tx *shard.Tx, d *domain.Decision, item *domain.Item) domain.Rai
 // in d's policy, ID and times, and stores input and reads as its evidence. The caller adjusts the author's counts and
 // emits the event.
 func (s *service) recordReevaluation(tx *shard.Tx, d *domain.Decision, input *storedEvidence, reads [][]byte) {
-	s.citePolicy(tx, d, &input.Item)
+	s.citePolicy(d, &input.Item)
 
 	var number uint16
 	tx.Scan(revisionPrefix(d.Author, d.Subject, d.Rev), func(k shard.Key, decode func(any)) bool {
@@ -129,7 +129,7 @@ func (s *service) recordReevaluation(tx *shard.Tx, d *domain.Decision, input *st
 		decode(&earlier)
 		dropModelRequest(tx, earlier.ID)
 		number = numberOf(k) + 1
-		notePublished(tx, d, &earlier)
+		notePublished(d, &earlier)
 		noteRestorable(tx, d, &earlier)
 		return true
 	})

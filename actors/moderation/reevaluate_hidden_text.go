@@ -16,7 +16,7 @@ import (
 // [markdown.HasHiddenText]. The node finds those revisions and has each of them re-evaluated once.
 //
 // The original decision and its evidence never change, so they still replay. If the rules object to the full text, a
-// new decision is appended. It is announced like any [domain.Decision.Late] decision, which format 5 already knows.
+// new decision is appended. It is announced like any [domain.Decision.Late] decision.
 
 const (
 	tableReevaluated        = 'h' // author id, subject id, revision(4) → reevaluation
@@ -110,7 +110,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 		return r, domain.Errorf(domain.Unavailable, domain.FailedShare)
 	}
 
-	d := conclude(tx.Format(), item, judged.Outcomes)
+	d := conclude(item, judged.Outcomes)
 	d.Generation = generation
 	switch {
 	case d.Status == domain.Approved:
@@ -118,7 +118,7 @@ func (s *service) evaluateInFull(tx *shard.Tx, item *domain.Item, approval *doma
 	case superseded: // it is shown in place of a newer revision, and a ticket can only be about that one
 		d.Status = domain.Rejected
 	case approval.ByPerson(): // rules do not overrule a moderator, but this one has not seen everything
-		hold(tx.Format(), d, domain.ReasonHiddenText, d.Post)
+		hold(d, domain.ReasonHiddenText, d.Post)
 	}
 
 	s.recordReevaluation(tx, d, &storedEvidence{Item: *item}, judged.Reads)
@@ -140,8 +140,7 @@ func reevaluationCursor(v *shard.View, _ *struct{}) (cursor []byte, err error) {
 }
 
 // advanceReevaluationCursor stores the progress of the cluster-wide scan for hidden text, unless a later cursor is
-// stored. It fails before format 6, because a node could still go back to the earlier release and approve hidden text
-// behind the cursor.
+// stored.
 func advanceReevaluationCursor(tx *shard.Tx, c *advanceReevaluation) (struct{}, error) {
 	stored, err := reevaluationCursor(&tx.View, nil)
 	if bytes.Compare(c.Cursor, stored) > 0 {
@@ -163,7 +162,7 @@ func (c Client) ReevaluationCursor(ctx context.Context) ([]byte, error) {
 	return system.Query[[]byte](ctx, c.sys, Name, 0, opReevaluationCursor, &struct{}{})
 }
 
-// AdvanceReevaluation stores a cursor that sorts after the stored one. It needs [domain.Format6].
+// AdvanceReevaluation stores a cursor that sorts after the stored one.
 func (c Client) AdvanceReevaluation(ctx context.Context, cursor []byte) error {
 	cmd := &advanceReevaluation{Cursor: cursor}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opAdvanceReevaluation, cmd)

@@ -129,7 +129,7 @@ func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, ge
 	judgement := s.runSkippedRules(tx, judge, &old, &input)
 	s.adjustOutcomes(tx, item, &judgement)
 
-	d := conclude(tx.Format(), item, judgement.Outcomes)
+	d := conclude(item, judgement.Outcomes)
 	d.ID = old.ID
 	d.Kind = old.Kind
 	d.Editor = old.Editor
@@ -139,7 +139,7 @@ func (s *service) reevaluateAfterQuarantine(tx *shard.Tx, judge domain.Judge, ge
 	s.reapplyOverrides(tx, d, item)
 
 	markLate(tx, d)
-	s.citePolicy(tx, d, item)
+	s.citePolicy(d, item)
 	tx.Put(key, d)
 	storeEvidence(tx, d.ID, item, judgement.Reads, input.Outside)
 	labelAfterReevaluation(tx, d, item, old.Rules)

@@ -9,7 +9,7 @@ import (
 // prioritizeReviewed lets the rules raise the priority of a report about a published revision that a moderator has
 // approved or written. last is its standing decision, which the rules cannot change.
 func (s *service) prioritizeReviewed(tx *shard.Tx, t *domain.Ticket, last *domain.Decision) error {
-	if last.Status != domain.Approved || !mayRise(tx, t) {
+	if last.Status != domain.Approved || !mayRise(t) {
 		return nil
 	}
 
@@ -30,14 +30,14 @@ func (s *service) prioritizeReviewed(tx *shard.Tx, t *domain.Ticket, last *domai
 }
 
 // mayRise reports whether a rule could raise a ticket's priority.
-func mayRise(tx *shard.Tx, t *domain.Ticket) bool {
+func mayRise(t *domain.Ticket) bool {
 	return domain.TicketRank{Priority: domain.PriorityUrgent}.Outranks(t.Rank())
 }
 
 // prioritize announces the highest priority that a rule asks for because of the reports, if it would raise their
 // ticket. No decision is stored, because the content stays as it is.
 func (run *reportRun) prioritize(tx *shard.Tx, t *domain.Ticket) {
-	if !mayRise(tx, t) {
+	if !mayRise(t) {
 		return
 	}
 

@@ -24,7 +24,7 @@ func reportsKey(author, subject domain.ID) shard.Key {
 // item's newest revision, whichever one was reported, and only if it is published and no moderator has reviewed or
 // written it. It is hidden if enough trusted members have reported the item. Otherwise it may go to a model, and the
 // rules run again with the report count. A rule can also raise the ticket's priority, even if a moderator has approved
-// the revision. Reports do not act on content in a trial, or before format 6.
+// the revision. Reports do not act on content in a trial.
 func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 	if len(t.Reporters) <= 1 {
 		changeCounts(tx, t.Space, t.Author, func(c *domain.Counts) { c.Reports++ })
@@ -72,7 +72,7 @@ func (s *service) handleReport(tx *shard.Tx, t *domain.Ticket) error {
 func hideReported(tx *shard.Tx, t *domain.Ticket, published *domain.Decision, e *storedEvidence) {
 	dropModelRequest(tx, published.ID) // the answer must not publish it again
 	d := *published
-	hold(tx.Format(), &d, domain.ReasonHiddenByReports, t.Post)
+	hold(&d, domain.ReasonHiddenByReports, t.Post)
 	d.Reports = uint32(len(t.Reporters))
 	d.Policy = t.Policy
 	d.Basis.Locale = e.Item.Locale
@@ -182,12 +182,12 @@ func (s *service) evaluateReports(tx *shard.Tx, e *storedEvidence, kind domain.I
 	}
 
 	s.applyFallbacks(tx, &e.Item, caused.Outcomes)
-	d := conclude(tx.Format(), &e.Item, caused.Outcomes)
+	d := conclude(&e.Item, caused.Outcomes)
 	d.Kind = kind
 	d.Generation = run.generation
 	d.Reports = run.reports
 	if !stricter {
-		hold(tx.Format(), d, domain.ReasonReported, d.Post) // the rule's own message is about something else
+		hold(d, domain.ReasonReported, d.Post) // the rule's own message is about something else
 	}
 
 	s.recordReevaluation(tx, d, e, caused.Reads)

@@ -137,7 +137,7 @@ func restoreStrike(tx *shard.Tx, c *domain.RestoreStrike) (domain.RestoreOutcome
 		}
 	})
 	if known {
-		return domain.RestoreUnchanged, err
+		return domain.RestoreUnchanged, nil
 	}
 
 	key := putRestored(tx, d, number)

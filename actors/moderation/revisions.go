@@ -18,7 +18,7 @@ const (
 )
 
 // scopeToAuthor gives external content an ID of its own for each author. Several authors may use the same key, and
-// decision IDs, tickets and raids tell items apart by ID alone. Content stored before [domain.Format6] keeps its ID.
+// decision IDs, tickets and raids tell items apart by ID alone. Content stored before format 6 keeps its ID.
 func scopeToAuthor(tx *shard.Tx, item *domain.Item) {
 	markBucket(tx, item.Author.ID)
 	item.ID = storedSubject(&tx.View, item.Author.ID, item.ID)

@@ -24,7 +24,7 @@ var _ domain.RuleState = (*ruleState)(nil)
 type storedValue struct {
 	Value []byte    `cbor:"1,keyasint"`
 	Until time.Time `cbor:"2,keyasint,omitzero"` // zero if the value never expires
-	SetAt time.Time `cbor:"3,keyasint,omitzero"` // only with Until, and from Format10 on
+	SetAt time.Time `cbor:"3,keyasint,omitzero"` // only with Until
 	// Owner is set as long as the entry was written only for one author's items, and Shared from then on. An entry from
 	// before Format12 has neither.
 	Owner  domain.ID `cbor:"1250,keyasint,omitzero"`

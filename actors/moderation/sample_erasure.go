@@ -55,7 +55,7 @@ func sampleRows(v *shard.View, q *Range) (rows []sampleRow, err error) {
 	return rows, nil
 }
 
-// DropDeletedSamples drops the stored samples of shadows whose content is deleted. It requires format 7.
+// DropDeletedSamples drops the stored samples of shadows whose content is deleted.
 func (c Client) DropDeletedSamples(ctx context.Context) error {
 	const op = "moderation.DropDeletedSamples"
 	shards := len(c.sys.Shards(Name))

@@ -11,9 +11,9 @@ import (
 	"ticketing/runtime/system"
 )
 
-// The samples of shadows and backtests outlast the content that they show. From [domain.Format6] on, a stored sample
-// therefore has a reference to a decision in place of its text, and [Client.LoadExcerpts] reads the text from that
-// decision's evidence, which is erased together with the content.
+// The samples of shadows and backtests outlast the content that they show. A stored sample therefore has a reference to
+// a decision in place of its text, and [Client.LoadExcerpts] reads the text from that decision's evidence, which is
+// erased together with the content.
 
 const (
 	excerptRefPrefix = "\x00decision:"
@@ -24,8 +24,8 @@ const (
 func ExcerptRef(decision domain.ID) string { return excerptRefPrefix + decision.String() }
 
 // itemForSamples returns the item from which shadows' samples are taken: a copy whose text is a reference to the
-// decision. Without shadows, or before [domain.Format6], it returns the item itself.
-func itemForSamples(tx *shard.Tx, item *domain.Item, decision domain.ID, j *domain.Judgement) *domain.Item {
+// decision. Without shadows, it returns the item itself.
+func itemForSamples(item *domain.Item, decision domain.ID, j *domain.Judgement) *domain.Item {
 	if len(j.Shadows) == 0 {
 		return item
 	}
@@ -135,7 +135,7 @@ func (c Client) eachExcerpt(ctx context.Context, space string, samples []Sample,
 }
 
 // LoadExcerpts replaces the references in samples with the first bytes of the content, and blanks out the samples of
-// content that was deleted or has left the space. [domain.FirstSpace] stands for all spaces. It requires format 6.
+// content that was deleted or has left the space. [domain.FirstSpace] stands for all spaces.
 func (c Client) LoadExcerpts(ctx context.Context, space string, samples []Sample, bytes int) error {
 	return c.eachExcerpt(ctx, space, samples, bytes, func(s Sample, x *excerpt) {
 		*s.Text = x.Text

@@ -132,7 +132,7 @@ func (c Sanctions) FollowSuspension(ctx context.Context, u domain.User, at time.
 	return domain.Wrap("moderation.FollowSuspension", err)
 }
 
-// AdoptSuspension creates the ban for a suspension from before [domain.Format6], unless the account has had one.
+// AdoptSuspension creates the ban for a suspension from before format 6, unless the account has had one.
 func (c Sanctions) AdoptSuspension(ctx context.Context, user domain.ID, now time.Time) error {
 	all, err := c.SanctionsOf(ctx, user)
 	if err != nil || len(serverBans(all)) > 0 {

@@ -160,7 +160,7 @@ func removeItem(tx *shard.Tx, s *domain.Sanction, item []domain.Decision) bool {
 			Space:    last.Space,
 			Basis:    domain.DecisionBasis{Locale: e.Item.Locale},
 		}
-		d.SetReason(tx.Format(), domain.ReasonBanRemoval, s.Reason)
+		d.SetReason(domain.ReasonBanRemoval, s.Reason)
 		recordHumanDecision(tx, d, e.externalSummary())
 	}
 	return len(revs) > 0

@@ -8,8 +8,6 @@ import (
 	"ticketing/runtime/system"
 )
 
-var _ domain.SanctionRestorer = Sanctions{}
-
 type restoredSanction struct {
 	Sanction domain.Sanction       `cbor:"1,keyasint"`
 	Outcome  domain.RestoreOutcome `cbor:"2,keyasint,omitempty"`
@@ -74,14 +72,14 @@ func mergeSanction(tx *shard.Tx, have, file *domain.Sanction) domain.RestoreOutc
 	return outcome
 }
 
-// RestoreSanction implements domain.SanctionRestorer.
+// RestoreSanction implements domain.SanctionService.
 func (c Sanctions) RestoreSanction(ctx context.Context, cmd domain.RestoreSanction) (domain.RestoreOutcome, error) {
 	r, _, err := system.Command[restoredSanction](ctx, c.sys, Name, cmd.Sanction.ID.Slot(), opRestoreSanction, &cmd)
 	c.synced(ctx, r.Sanction, cmd.At)
 	return r.Outcome, err
 }
 
-// RestoreStrike implements domain.SanctionRestorer.
+// RestoreStrike implements domain.SanctionService.
 func (c Sanctions) RestoreStrike(ctx context.Context, cmd domain.RestoreStrike) (domain.RestoreOutcome, error) {
 	slot := cmd.Decision.Author.Slot()
 	r, _, err := system.Command[domain.RestoreOutcome](ctx, c.sys, Name, slot, opRestoreStrike, &cmd)

@@ -36,7 +36,7 @@ type sanctionedAuthor struct {
 	Active []domain.Sanction `cbor:"1,keyasint,omitempty"`
 	// Suspended is the end of the account's suspension, as the users service last reported it.
 	Suspended time.Time `cbor:"2,keyasint,omitzero"`
-	// Exempted counts the chat events that passed because they were older than a sanction, from Format8 on.
+	// Exempted counts the chat events that passed because they were older than a sanction.
 	Exempted domain.WindowCounter `cbor:"460,keyasint,omitzero"`
 }
 

@@ -25,7 +25,7 @@ func BenchmarkSanctionCheck(b *testing.B) {
 	w := newWorldWith(b, shard.Command(opCheck, func(tx *shard.Tx, c *checkSanctions) (bool, error) {
 		for _, item := range c.items {
 			if active := sanctionOn(tx, item); rejectBySanction(tx, item, domain.KindText, active) == nil {
-				applyPremoderation(tx, new(domain.Decision), item, active)
+				applyPremoderation(new(domain.Decision), item, active)
 			}
 		}
 		return true, nil

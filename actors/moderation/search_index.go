@@ -38,7 +38,7 @@ func evidenceChanged(tx *shard.Tx, decision domain.ID) {
 
 // A SearchIndex lets scans on this node skip revisions of other spaces and times, and those that lack a word or an
 // image. It is only in memory, and never changes a result: a scan reads the rows that it does not cover, and ignores a
-// slot's index that is out of date. It needs [domain.Format7].
+// slot's index that is out of date.
 type SearchIndex struct {
 	client Client
 	slots  [domain.Slots]atomic.Pointer[slotIndex]

@@ -14,7 +14,6 @@
 //   - A decision approves, holds or rejects a revision. A [domain.Verdict] is its summary for the Moderation API.
 //   - Evidence is the input that a replay needs: the item, and the values that each rule read from its state (reads).
 //   - A generation numbers a version of the server's rule set, and a judge is a loaded rule set.
-//   - The cluster format (tx.Format) says which data every node can read. Newer data must not be written.
 package moderation
 
 import (

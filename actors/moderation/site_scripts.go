@@ -9,8 +9,8 @@ import (
 	"ticketing/runtime/system"
 )
 
-// From Format10 on, a space counts the scripts of the texts that it publishes, for [domain.Signals.UnfamiliarScript].
-// The counts are split by the authors' buckets, so that they commit with the decisions.
+// A space counts the scripts of the texts that it publishes, for [domain.Signals.UnfamiliarScript]. The counts are
+// split by the authors' buckets, so that they commit with the decisions.
 
 const (
 	minSiteTexts    = 50 // until a space has published this many, every script is familiar

@@ -39,7 +39,7 @@ type TakeSpaces struct {
 	Since       uint64              `cbor:"2,keyasint"`
 	Spaces      []domain.SpaceRules `cbor:"3,keyasint,omitempty"` // in the order of their changes
 	Barred      []domain.Digest     `cbor:"4,keyasint,omitempty"`
-	Shard       int                 `cbor:"22,keyasint,omitempty"` // set by the client, for shadows (format 6)
+	Shard       int                 `cbor:"22,keyasint,omitempty"` // set by the client, for shadows
 }
 
 func (s *service) takeSpaces(tx *shard.Tx, c *TakeSpaces) (m SpacesMark, err error) {

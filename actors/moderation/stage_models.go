@@ -35,25 +35,25 @@ func (s *service) routeToModel(tx *shard.Tx, d *domain.Decision, item *domain.It
 
 	for i := range routes {
 		route := &routes[i]
-		trigger := route.trigger(tx.Format(), d, item)
+		trigger := route.trigger(d, item)
 		if trigger == "" {
 			continue
 		}
 		r := route.request(tx, d, trigger, d.Author)
 		if r.Crisis && route.HideWhileWaiting {
 			// Waiting would delay the urgent ticket, and publishing would let any author skip the wait.
-			hold(tx.Format(), d, domain.ReasonOther, item.Post)
-			d.SetReason(tx.Format(), domain.ReasonOther, neutralHoldMessage)
+			hold(d, domain.ReasonOther, item.Post)
+			d.SetReason(domain.ReasonOther, neutralHoldMessage)
 			return false
 		}
 
 		r.Waiting = d.Status == domain.Held || route.HideWhileWaiting
 		if !s.enqueue(tx, route, r) {
-			applyQueueFull(tx, d, item, r)
+			applyQueueFull(d, item, r)
 			return false
 		}
 		if r.Waiting && d.Status == domain.Approved {
-			hold(tx.Format(), d, domain.ReasonModelWait, item.Post)
+			hold(d, domain.ReasonModelWait, item.Post)
 		}
 		return r.Waiting
 	}
@@ -75,7 +75,7 @@ func (s *service) requestEmbedding(tx *shard.Tx, d *domain.Decision, routes []mo
 	i := slices.IndexFunc(routes, func(r modelRoute) bool {
 		return r.Format == domain.ModelFormatLocal && r.Covers(d.Space)
 	})
-	if i < 0 || !wantsEmbedding(d) || (d.Crisis() && routes[i].defersToRules(tx.Format(), d)) {
+	if i < 0 || !wantsEmbedding(d) || (d.Crisis() && routes[i].defersToRules(d)) {
 		return false
 	}
 
@@ -102,17 +102,17 @@ func wantsEmbedding(d *domain.Decision) bool {
 
 // applyQueueFull adds a failed model outcome to a first decision whose request did not fit into the queue. That holds
 // the content if the endpoint is set to hold on failure.
-func applyQueueFull(tx *shard.Tx, d *domain.Decision, item *domain.Item, r *ModelRequest) {
+func applyQueueFull(d *domain.Decision, item *domain.Item, r *ModelRequest) {
 	d.Model = &domain.ModelAnswer{
 		Endpoint: r.Endpoint,
 		Trigger:  r.Trigger,
 		Verdict:  domain.ModelUnknown,
 		Failure:  domain.ModelFailedQueueFull,
 	}
-	c := conclude(tx.Format(), item, append(d.Rules, modelOutcome(r, d.Model)))
+	c := conclude(item, append(d.Rules, modelOutcome(r, d.Model)))
 	d.Rules = c.Rules
 	d.Status = c.Status
 	d.Post = c.Post
 	d.Review = c.Review
-	d.SetReason(tx.Format(), c.ReasonCode(), c.Reason)
+	d.SetReason(c.ReasonCode(), c.Reason)
 }

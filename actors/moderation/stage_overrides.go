@@ -20,8 +20,8 @@ func (s *service) applyOverrides(tx *shard.Tx, e *evaluation) {
 		held = holdIfRemovedBefore(tx, d, e.item, e.editHistory(tx))
 	}
 	if !held {
-		applyChatHold(tx, e)
-		s.holdUntrustedAuthor(tx, d, e.item, e.sanction)
+		applyChatHold(e)
+		s.holdUntrustedAuthor(d, e.item, e.sanction)
 	}
 
 	// This override is the last, so that ReasonRaid means that nothing else holds the revision.
@@ -53,60 +53,60 @@ func holdIfRemovedBefore(tx *shard.Tx, d *domain.Decision, item *domain.Item, ea
 	if reason == domain.ReasonNone {
 		return false
 	}
-	hold(tx.Format(), d, reason, item.Post)
+	hold(d, reason, item.Post)
 	return true
 }
 
 // holdUntrustedAuthor holds a revision because of who wrote it, if it would otherwise be published, either now or when
 // a rule's quarantine ends. It leaves a moderator's edit alone. sanction is the author's active sanction, or nil.
-func (s *service) holdUntrustedAuthor(tx *shard.Tx, d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
+func (s *service) holdUntrustedAuthor(d *domain.Decision, item *domain.Item, sanction *domain.Sanction) {
 	publishable := d.Status == domain.Approved || (d.Status == domain.Held && blockingQuarantinedRules(d) != nil)
 	if !publishable || d.Editor != nil {
 		return
 	}
 
 	// Each hold replaces the reason of the previous one.
-	applyPremoderationRules(tx.Format(), d, item)
+	applyPremoderationRules(d, item)
 	if item.Event { // the other holds keep content from readers, and an event has none
 		return
 	}
-	if s.mayBeNewcomer(tx, item, d.Kind) && s.raids.Site().LockdownHolds(item) {
-		hold(tx.Format(), d, domain.ReasonLockdown, item.Post)
+	if s.mayBeNewcomer(item, d.Kind) && s.raids.Site().LockdownHolds(item) {
+		hold(d, domain.ReasonLockdown, item.Post)
 	}
 	if item.HasNewcomerUpload() {
-		hold(tx.Format(), d, domain.ReasonImageReview, item.Post)
+		hold(d, domain.ReasonImageReview, item.Post)
 	}
 	if item.Signals != nil && item.Signals.HoldGuest {
-		hold(tx.Format(), d, domain.ReasonGuest, item.Post)
+		hold(d, domain.ReasonGuest, item.Post)
 	}
 	if item.HeldByLinks() { // the account is linked to a banned one
-		hold(tx.Format(), d, domain.ReasonLinked, item.Post)
+		hold(d, domain.ReasonLinked, item.Post)
 	}
-	applyPremoderation(tx, d, item, sanction)
+	applyPremoderation(d, item, sanction)
 }
 
 // applyPremoderationRules holds d if a rule asks for approval. The caller has checked that d would be published.
-func applyPremoderationRules(format int, d *domain.Decision, item *domain.Item) {
+func applyPremoderationRules(d *domain.Decision, item *domain.Item) {
 	if slices.ContainsFunc(d.Rules, conditions.Premoderates) {
-		hold(format, d, domain.ReasonPremoderation, item.Post)
+		hold(d, domain.ReasonPremoderation, item.Post)
 	}
 }
 
 // applyPremoderation holds d if the author's sanction, active, is pre-moderation or stricter. The caller has checked
 // that d would otherwise be published. A mute or ban gets here only when older content is re-evaluated.
-func applyPremoderation(tx *shard.Tx, d *domain.Decision, item *domain.Item, active *domain.Sanction) {
+func applyPremoderation(d *domain.Decision, item *domain.Item, active *domain.Sanction) {
 	if active != nil && active.Kind >= domain.SanctionPremoderate {
-		hold(tx.Format(), d, domain.ReasonPremoderation, item.Post)
+		hold(d, domain.ReasonPremoderation, item.Post)
 	}
 }
 
 // applyChatHold holds a chat event that would otherwise be published, if the gateway has found a reason.
-func applyChatHold(tx *shard.Tx, e *evaluation) {
+func applyChatHold(e *evaluation) {
 	d := e.decision
 	if e.hasChatHold() && d.Status == domain.Approved {
 		d.Status = domain.Held
 		d.Review = false
-		d.SetReason(tx.Format(), domain.ReasonFinding, e.request.Chat.Hold)
+		d.SetReason(domain.ReasonFinding, e.request.Chat.Hold)
 	}
 }
 

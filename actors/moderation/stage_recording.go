@@ -43,7 +43,7 @@ func (s *service) recordForumContent(tx *shard.Tx, e *evaluation) {
 		scheduleAfterQuarantine(tx, d)
 		announceFirstDecision(tx, e)
 	}
-	s.stats.count(tx, key, itemForSamples(tx, e.item, d.ID, &e.judgement), &e.judgement)
+	s.stats.count(tx, key, itemForSamples(e.item, d.ID, &e.judgement), &e.judgement)
 
 	if d.Status == domain.Held { // a deleted account's held content needs no review
 		withdrawUnpublished(tx, d.Author, d.Subject, domain.ID{})
@@ -104,7 +104,7 @@ func recordSanctioned(tx *shard.Tx, e *evaluation) {
 		storeExternalEvidence(tx, d, e.item, nil, &e.request.Text)
 		if e.source != supersededExternal {
 			removeEarlierRevisionsFromRaids(tx, e.item)
-			event := moderatedEvent(tx, d)
+			event := moderatedEvent(d)
 			event.Text = textForEvent(d, &e.request.Text)
 			tx.Emit(event)
 		}
@@ -120,7 +120,7 @@ func storeDecision(tx *shard.Tx, key shard.Key, e *evaluation) {
 		tx.Put(key, e.decision)
 		if e.source != forumContent {
 			storeExternalEvidence(tx, e.decision, e.item, e.judgement.Reads, &e.request.Text)
-		} else { // an older release would keep the evidence after a deletion
+		} else {
 			storeEvidence(tx, e.decision.ID, e.item, e.judgement.Reads, nil)
 		}
 	}
@@ -136,7 +136,7 @@ func storeDecision(tx *shard.Tx, key shard.Key, e *evaluation) {
 // webhooks. If the revision waits for a model, the event says that it is pending, although the stored decision is a
 // hold.
 func announceFirstDecision(tx *shard.Tx, e *evaluation) {
-	event := moderatedEvent(tx, e.decision)
+	event := moderatedEvent(e.decision)
 	event.First = e.newItem
 	event.Messages = domain.MessageTexts(e.decision.SentMessages())
 	if e.item.Rev > 1 || (e.item.FromZero && !e.newItem) {

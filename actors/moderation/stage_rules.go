@@ -31,7 +31,7 @@ func (s *service) decideByRules(tx *shard.Tx, judge domain.Judge,
 
 	s.adjustOutcomes(tx, item, &judgement)
 
-	d := conclude(tx.Format(), item, judgement.Outcomes)
+	d := conclude(item, judgement.Outcomes)
 	d.At = tx.At()
 	d.ID = decisionID(item.Author.ID.Slot(), item.ID, item.Rev, 0, d.At)
 	return judgement, d
@@ -94,8 +94,8 @@ func (s *service) adjustOutcomes(tx *shard.Tx, item *domain.Item, j *domain.Judg
 }
 
 // conclude combines the rules' outcomes into a decision, which has no ID or time yet. The strictest action counts, and
-// if every rule abstained, the item is held for review, unless it is an event. format is the cluster format.
-func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
+// if every rule abstained, the item is held for review, unless it is an event.
+func conclude(item *domain.Item, outcomes []domain.RuleOutcome) *domain.Decision {
 	d := &domain.Decision{
 		Kind:    item.Kind,
 		Subject: item.ID,
@@ -110,17 +110,17 @@ func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *dom
 	case strictest == nil && item.Event:
 		d.Status = domain.Approved
 	case strictest == nil:
-		hold(format, d, domain.ReasonUndecided, item.Post)
+		hold(d, domain.ReasonUndecided, item.Post)
 	case strictest.Effect() == domain.ActionReject:
-		code, text := ruleReason(format, strictest)
+		code, text := ruleReason(strictest)
 		d.Status = domain.Rejected
 		d.Post = item.Post
-		d.SetReason(format, code, text)
+		d.SetReason(code, text)
 	case strictest.Effect() == domain.ActionHold:
-		code, text := ruleReason(format, strictest)
+		code, text := ruleReason(strictest)
 		d.Status = domain.Held
 		d.Post = item.Post
-		setHoldReason(format, d, code, text)
+		setHoldReason(d, code, text)
 	default:
 		d.Status = domain.Approved
 		d.Review = wantsReview(outcomes)
@@ -129,9 +129,9 @@ func conclude(format int, item *domain.Item, outcomes []domain.RuleOutcome) *dom
 }
 
 // ruleReason returns what the author reads about an outcome that holds or rejects.
-func ruleReason(format int, o *domain.RuleOutcome) (domain.ReasonCode, string) {
+func ruleReason(o *domain.RuleOutcome) (domain.ReasonCode, string) {
 	if o.Effect() == domain.ActionReject {
-		return outcomeReason(format, o, "It breaks the rule ")
+		return outcomeReason(o, "It breaks the rule ")
 	}
-	return outcomeReason(format, o, "A moderator will look at it because of the rule ")
+	return outcomeReason(o, "A moderator will look at it because of the rule ")
 }

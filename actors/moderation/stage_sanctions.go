@@ -60,7 +60,7 @@ func rejectBySanction(tx *shard.Tx, item *domain.Item, kind domain.ItemKind, act
 		Event:    item.Event,
 		Basis:    domain.DecisionBasis{Locale: item.Locale},
 	}
-	d.SetReason(tx.Format(), domain.ReasonOther, s.Explanation())
+	d.SetReason(domain.ReasonOther, s.Explanation())
 	return d
 }
 

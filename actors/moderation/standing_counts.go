@@ -7,9 +7,9 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// From Format10 on, an account's approved count follows the latest decisions about its posts and comments, by rules and
-// by moderators. A row from an earlier format is rebuilt before the rules next read it.
-// Only the rules add to the held and rejected counts, because operators' rules have thresholds that assume so.
+// An account's approved count follows the latest decisions about its posts and comments, by rules and by moderators. A
+// row from an earlier format is rebuilt before the rules next read it. Only the rules add to the held and rejected
+// counts, because operators' rules have thresholds that assume so.
 
 // maxRebuiltDecisions bounds a rebuild. An author with a longer history keeps the running counts.
 const maxRebuiltDecisions = 500
@@ -47,7 +47,7 @@ func countForumItem(tx *shard.Tx, e *evaluation) {
 	overtaken := !e.newItem && hasLaterDecision(&tx.View, e.item.Author.ID, e.item.ID, firstDecisionKey(e.item))
 	row := e.counts
 	row.Current = !overtaken
-	row.startProbation(tx, e.item)
+	row.startProbation(e.item)
 	row.set(counts)
 	tx.Put(countsKey(e.item.Space, e.item.Author.ID), &row)
 }

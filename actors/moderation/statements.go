@@ -20,7 +20,7 @@ func (s *service) policies(space string) *domain.PolicySet {
 
 // citePolicy records the grounds of an automatic hold or rejection: the policy that the deciding rule enforces, and the
 // author's language.
-func (s *service) citePolicy(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
+func (s *service) citePolicy(d *domain.Decision, item *domain.Item) {
 	if d.Status == domain.Approved {
 		return
 	}
@@ -34,7 +34,7 @@ func (s *service) citePolicy(tx *shard.Tx, d *domain.Decision, item *domain.Item
 // space counts rejections by rules. Rejections after reports or other re-evaluations are never strikes, because other
 // users or a rule change could trigger them in bulk.
 func (s *service) citePolicyAndStrike(tx *shard.Tx, d *domain.Decision, item *domain.Item) {
-	s.citePolicy(tx, d, item)
+	s.citePolicy(d, item)
 	if d.Status == domain.Rejected && d.Policy.Weight > 0 && d.Editor == nil && !d.Crisis() {
 		d.Basis.Strike = s.policies(d.Space).Strikes.CountRules
 		indexStrike(tx, d)
@@ -108,7 +108,7 @@ func basisAfter(last *domain.Decision) domain.DecisionBasis {
 }
 
 // notePublished records in a hold or a rejection whether it takes down what the decision before it had published.
-func notePublished(tx *shard.Tx, d, before *domain.Decision) {
+func notePublished(d, before *domain.Decision) {
 	d.Basis.Published = d.Status != domain.Approved && before.WasPublished()
 }
 
@@ -132,7 +132,7 @@ func (c Client) Statement(ctx context.Context, decision domain.ID) (domain.State
 	}
 
 	d := all[i]
-	if i > 0 && all[i-1].WasPublished() { // decisions from before Format6 did not record this
+	if i > 0 && all[i-1].WasPublished() { // decisions from before format 6 did not record this
 		d.Basis.Published = true
 	}
 	st := d.Statement()

@@ -154,8 +154,8 @@ func takeFallbacks(tx *shard.Tx, c *copyFallbacks) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// CheckSurges looks for surges in the traffic since the last call, and brings every shard's fallbacks up to date. It
-// needs [domain.Format6]. A shard that has no leader is skipped.
+// CheckSurges looks for surges in the traffic since the last call, and brings every shard's fallbacks up to date. A
+// shard that has no leader is skipped.
 func (c Client) CheckSurges(ctx context.Context) error {
 	const op, patience = "moderation.CheckSurges", 2 * time.Second
 	n := len(c.sys.Shards(Name))

@@ -73,7 +73,7 @@ func holdReportedEdit(tx *shard.Tx, d *domain.Decision) bool {
 		return false
 	}
 
-	hold(tx.Format(), d, domain.ReasonTakenDown, domain.ID{})
+	hold(d, domain.ReasonTakenDown, domain.ID{})
 	return true
 }
 
@@ -88,7 +88,7 @@ func holdEditsAfterRemoval(tx *shard.Tx, author, subject domain.ID) {
 			continue
 		}
 
-		hold(tx.Format(), &d, reason, d.Post)
+		hold(&d, reason, d.Post)
 		markLate(tx, &d)
 		tx.Put(keyOf(&d), &d)
 		recount(tx, &d, domain.Approved)

@@ -18,25 +18,25 @@ import (
 // detection and models take no part, because each of them acts on its own.
 
 const (
-	rowTrial          = 't' // in tableQuality: bucket, slug, 0, and from Format8 on the trial (8) → storedTrial
+	rowTrial          = 't' // in tableQuality: bucket, slug, 0, and the trial (8; not before format 8) → storedTrial
 	trialExcerptBytes = 300
 )
 
-// storedTrial is one bucket's part of a trial. A trial that ran during the upgrade to Format8 has two.
+// storedTrial is one bucket's part of a trial. A trial that ran during the upgrade to format 8 has two.
 type storedTrial struct {
 	Trial  int64              `cbor:"1,keyasint"`
 	Counts domain.TrialCounts `cbor:"2,keyasint"`
 }
 
-func trialKey(tx *shard.Tx, space string, author domain.ID, trial int64) shard.Key {
+func trialKey(space string, author domain.ID, trial int64) shard.Key {
 	key := qualityKey(rowTrial, bucketOf(author), space)
 	return binary.BigEndian.AppendUint64(key, uint64(trial))
 }
 
-// countTrial changes the counts of a trial. Before Format8, a later trial replaces them.
+// countTrial changes the counts of a trial.
 func countTrial(tx *shard.Tx, space string, author domain.ID, trial int64, change func(*domain.TrialCounts)) {
 	var t storedTrial
-	key := trialKey(tx, space, author, trial)
+	key := trialKey(space, author, trial)
 	tx.Get(key, &t)
 	if t.Trial > trial {
 		return
@@ -90,7 +90,7 @@ func (s *service) evaluateInTrial(tx *shard.Tx, e *evaluation, judge domain.Judg
 	d.Review = false
 	d.ClearReason()
 
-	key := trialKey(tx, d.Space, d.Author, c.Trial.Trial) // tells the rule statistics that the batch committed
+	key := trialKey(d.Space, d.Author, c.Trial.Trial) // tells the rule statistics that the batch committed
 	if stored {
 		key = decisionKey(d.Author, d.Subject, d.Rev, 0)
 		tx.Put(key, d)
@@ -129,7 +129,7 @@ func (s *service) countComparison(tx *shard.Tx, d *domain.Decision, x *storedSam
 func (s *service) evictTrialSample(tx *shard.Tx, x *storedSample) bool {
 	id := x.id()
 	byHash := func(a, b domain.ID) int { return bytes.Compare(a[2:], b[2:]) }
-	higher := slices.DeleteFunc(s.backlog(&tx.View, x.Space, id.Slot(), backlogOf(tx, x)),
+	higher := slices.DeleteFunc(s.backlog(&tx.View, x.Space, id.Slot(), backlogOf(x)),
 		func(open domain.ID) bool { return byHash(open, id) <= 0 })
 	slices.SortFunc(higher, byHash)
 	for _, open := range slices.Backward(higher) {
@@ -224,9 +224,7 @@ func wantsExample(have []domain.TrialExample, e *domain.TrialExample) bool {
 	return len(alike) < domain.MaxTrialExamples
 }
 
-var _ domain.TrialService = Client{}
-
-// TrialResults implements domain.TrialService.
+// TrialResults implements domain.ModerationService.
 func (c Client) TrialResults(ctx context.Context, space *domain.Space,
 	now time.Time) (all domain.TrialResults, err error) {
 	all.Earlier = map[int64]int{}

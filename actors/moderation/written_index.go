@@ -48,7 +48,6 @@ func readWrittenKey(k shard.Key) (r writtenRevision) {
 func writtenIndex() shard.Index {
 	return shard.Index{
 		Table:   tableWritten,
-		Format:  domain.Format9,
 		Sources: string(tableEvidence),
 		Group:   func(_ *shard.View, k shard.Key) shard.Key { return k },
 		Rows: func(v *shard.View, k shard.Key) []shard.Row {

@@ -22,7 +22,7 @@ func expire(tx *shard.Tx, c *domain.ExpireItem) (done struct{}, _ error) {
 	return done, nil
 }
 
-// Expire deletes a post that is expired spam. It needs [domain.Format10].
+// Expire deletes a post that is expired spam.
 func (c Client) Expire(ctx context.Context, cmd domain.ExpireItem) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.ID.Slot(), opExpire, &cmd)
 	return err

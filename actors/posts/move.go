@@ -10,7 +10,7 @@ import (
 
 // move changes a post's space or category. It makes no revision, so no rule runs and every decision stands.
 func move(tx *shard.Tx, c *domain.MovePost) (domain.PostChange, error) {
-	if err := domain.CheckCategoryIn(c.Category, c.To, tx.Format()); err != nil {
+	if err := domain.CheckCategoryIn(c.Category, c.To); err != nil {
 		return domain.PostChange{}, err
 	}
 

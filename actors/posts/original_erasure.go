@@ -38,7 +38,7 @@ func eraseOriginal(tx *shard.Tx, p *domain.Post, reason string) error {
 	if p.ShownRev != 0 && p.ShownRev != p.Rev { // the correction takes the original's place without waiting for the rules
 		p.SetShownFields(p.PublicFields())
 	}
-	for _, row := range []shard.Key{takenKey(p.ID), replacedKey(tx, p.ID)} {
+	for _, row := range []shard.Key{takenKey(p.ID), replacedKey(p.ID)} {
 		var t takedown
 		if tx.Get(row, &t) && t.Rev < p.Rev {
 			tx.Delete(row)

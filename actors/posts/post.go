@@ -20,11 +20,11 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 	if err := c.Check(); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
-	if err := cmp.Or(c.Tags.Check(tx.Format()), c.Images.CheckFormat(tx.Format())); err != nil {
+	if err := c.Tags.Check(); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 
-	if err := domain.CheckCategoryIn(c.Category, c.Space, tx.Format()); err != nil {
+	if err := domain.CheckCategoryIn(c.Category, c.Space); err != nil {
 		return domain.Created{}, domain.Wrap(op, err)
 	}
 
@@ -40,9 +40,6 @@ func (s *service) create(tx *shard.Tx, c *domain.CreatePost) (domain.Created, er
 			return importExisting(tx, &have, c), nil
 		}
 		return domain.Created{}, domain.Errorf(domain.Conflict, "A post with this ID already exists.")
-	}
-	if err := c.Format.Check(tx.Format()); err != nil {
-		return domain.Created{}, err
 	}
 
 	at := tx.At()
@@ -96,7 +93,7 @@ func importExisting(tx *shard.Tx, p *domain.Post, c *domain.CreatePost) domain.C
 		return reimport(tx, p, c)
 	}
 
-	category, tags := importedFiling(tx, p, c)
+	category, tags := importedFiling(p, c)
 	same := p.Title == c.Title && p.Body == c.Body && p.Format == c.Format && p.Category == category && p.Tags == tags
 	changed := !p.Disowned() && p.Corrects(p.ID, same, c.Standing)
 	if changed {
@@ -153,7 +150,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	if (err == nil || domain.KindOf(err) == domain.Precondition) && unchanged {
 		return domain.PostChange{Post: p}, nil // saved unchanged, or sent twice
 	}
-	if err = cmp.Or(err, f.Tags.Check(tx.Format()), f.Images.CheckFormat(tx.Format())); err != nil {
+	if err = cmp.Or(err, f.Tags.Check()); err != nil {
 		return domain.PostChange{}, err
 	}
 	if err := requestCategory(&p, c); err != nil {
@@ -173,7 +170,7 @@ func (s *service) edit(tx *shard.Tx, c *domain.EditPost) (domain.PostChange, err
 	if p.Author.ID == c.By.ID {
 		edited.Email = c.Email
 	} else {
-		edited.AddedTags = addedTags(tx, before.Tags, f.Tags)
+		edited.AddedTags = addedTags(before.Tags, f.Tags)
 	}
 	tx.Emit(edited)
 	return domain.PostChange{Post: p}, nil
@@ -201,7 +198,7 @@ func retag(tx *shard.Tx, p *domain.Post, tags domain.Tags) {
 	if p.ShownRev != 0 && p.ShownRev != p.Rev {
 		p.ShownTags = p.ShownTags.WithChange(p.Tags, tags)
 	}
-	added := addedTags(tx, p.Tags, tags)
+	added := addedTags(p.Tags, tags)
 	p.Moved++
 	p.Tags = tags
 	p.Retagged = true
@@ -211,7 +208,7 @@ func retag(tx *shard.Tx, p *domain.Post, tags domain.Tags) {
 }
 
 // addedTags returns the value of [domain.PostEdited.AddedTags] for a moderator's change.
-func addedTags(tx *shard.Tx, before, after domain.Tags) domain.Tags {
+func addedTags(before, after domain.Tags) domain.Tags {
 	return after.WithChange(before, "")
 }
 
@@ -263,7 +260,7 @@ func erase(tx *shard.Tx, p *domain.Post, remains domain.Remains) {
 	p.ClearShown()
 	p.Moved++
 	tx.Delete(takenKey(p.ID))
-	tx.Delete(replacedKey(tx, p.ID))
+	tx.Delete(replacedKey(p.ID))
 	tx.Put(key(p.ID), p)
 	merged := !p.StandsForPage() && isMerged(tx, p.ID)
 	tx.Emit(&domain.PostDeleted{
@@ -284,7 +281,7 @@ func remove(tx *shard.Tx, p *domain.Post, c *domain.DeleteItem) (domain.PostChan
 	if !p.Remove(c.Reason, tx.At()) {
 		return domain.PostChange{Post: *p}, nil
 	}
-	p.StoredCode = domain.ReasonOther.StoredIn(tx.Format())
+	p.StoredCode = domain.ReasonOther
 	p.ClearShown()
 	r := domain.NewRemoval(c, p.Author.ID, p.Rev, tx.At())
 	saveTakedown(tx, &before, r.Ticket)
@@ -354,7 +351,7 @@ func decide(tx *shard.Tx, p *domain.Post, d *domain.Decision) {
 		saveTakedown(tx, p, d.Ticket)
 	}
 	byModerator := p.Amendment != nil || p.Retagged // their choice of tags is final
-	if tags := p.Tags.WithLabels(d.Rules); !byModerator && tags.Check(tx.Format()) == nil {
+	if tags := p.Tags.WithLabels(d.Rules); !byModerator && tags.Check() == nil {
 		p.Tags = tags
 	}
 	p.Decide(d, tx.At())

@@ -53,7 +53,7 @@ func refiledAtSource(have *domain.Post, c *domain.CreatePost) bool {
 
 // importedFiling returns the category and the tags that a post has after a repeated import of its row. A row without
 // them changes nothing, and the choices of moderators and rules stay.
-func importedFiling(tx *shard.Tx, have *domain.Post, c *domain.CreatePost) (category string, tags domain.Tags) {
+func importedFiling(have *domain.Post, c *domain.CreatePost) (category string, tags domain.Tags) {
 	category = have.Category
 	tags = have.Tags
 

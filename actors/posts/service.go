@@ -52,7 +52,7 @@ const (
 	tablePost  = 'p' // post id → Post
 	tableTaken = 't' // post id → takedown
 
-	tableReplaced = 'r' // post id → takedown; since format 7
+	tableReplaced = 'r' // post id → takedown
 )
 
 func key(id domain.ID) shard.Key { return shard.KeyOf(tablePost, id) }

@@ -28,7 +28,7 @@ func takenKey(id domain.ID) shard.Key { return shard.KeyOf(tableTaken, id) }
 
 // replacedKey is the row of a text that an approved edit replaced. It is separate from takenKey, so that removing the
 // edit does not overwrite it.
-func replacedKey(tx *shard.Tx, id domain.ID) shard.Key {
+func replacedKey(id domain.ID) shard.Key {
 	return shard.KeyOf(tableReplaced, id)
 }
 
@@ -69,7 +69,7 @@ func replaced(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 			tx.Delete(takenKey(p.ID))
 		}
 		if p.ShownRev != p.Rev {
-			savePublished(tx, replacedKey(tx, p.ID), p, cause)
+			savePublished(tx, replacedKey(p.ID), p, cause)
 		}
 	case !e.Undone || e.Decision.Status == domain.Approved:
 	case p.ShownRev == p.Rev:
@@ -93,7 +93,7 @@ func replaced(tx *shard.Tx, p *domain.Post, e *domain.Moderated) bool {
 
 // takeReplaced deletes and returns the text that a ticket or a recall replaced, whichever format it was saved in.
 func takeReplaced(tx *shard.Tx, p *domain.Post, cause domain.ID) (takedown, bool) {
-	for _, row := range []shard.Key{replacedKey(tx, p.ID), takenKey(p.ID)} {
+	for _, row := range []shard.Key{replacedKey(p.ID), takenKey(p.ID)} {
 		var t takedown
 		if tx.Get(row, &t) && t.Ticket == cause && t.Rev != p.Rev {
 			tx.Delete(row)

@@ -21,7 +21,7 @@ import (
 // needs the order of decisions and the text of each version, and only rules need the author's roles.
 //
 // A comment with images or messages has version 2, and the CBOR of its commentExtras as a text after the locale. If the
-// status has the bit statusHasCode, which needs [domain.Format8], the reason code follows the author as a uvarint.
+// status has the bit statusHasCode, the reason code follows the author as a uvarint.
 const (
 	commentVersion           = 1
 	commentVersionWithExtras = 2

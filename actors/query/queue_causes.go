@@ -6,7 +6,7 @@ import (
 	"ticketing/domain"
 )
 
-// CountHoldCauses implements domain.HoldCauseQuery. Of a longer queue, it reads both ends, because the oldest tickets
+// CountHoldCauses implements domain.QueueQuery. Of a longer queue, it reads both ends, because the oldest tickets
 // often come from one import or spam wave.
 func (p *Projection) CountHoldCauses(_ context.Context, spaces []string,
 	limit int) (counts map[domain.HoldCause]int, partial bool, err error) {
@@ -43,7 +43,7 @@ func (p *Projection) CountHoldCauses(_ context.Context, spaces []string,
 	return counts, partial, domain.Wrap("query.CountHoldCauses", err)
 }
 
-// CountHoldCauses implements domain.HoldCauseQuery.
+// CountHoldCauses implements domain.QueueQuery.
 func (r *Relay) CountHoldCauses(ctx context.Context, spaces []string,
 	limit int) (map[domain.HoldCause]int, bool, error) {
 	defer r.mu.RUnlock()

@@ -12,13 +12,13 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// Sitemap implements domain.SitemapQuery.
+// Sitemap implements domain.ForumQuery.
 func (r *Relay) Sitemap(ctx context.Context, q domain.SitemapRequest) ([]domain.SitemapEntry, error) {
 	defer r.mu.RUnlock()
 	return r.acquire().Sitemap(ctx, q)
 }
 
-// Sitemap implements domain.SitemapQuery. It bypasses the caches, so that a crawler does not evict the posts that
+// Sitemap implements domain.ForumQuery. It bypasses the caches, so that a crawler does not evict the posts that
 // people are reading.
 func (p *Projection) Sitemap(ctx context.Context, q domain.SitemapRequest) ([]domain.SitemapEntry, error) {
 	entries, err := p.sitemap(ctx, q)

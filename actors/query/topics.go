@@ -290,7 +290,7 @@ func (p *Projection) readRecentAuthors(post *domain.Post) (authors []domain.Auth
 		if scanned > participantScan || len(authors) == domain.MaxParticipants-1 {
 			break
 		}
-		author := domain.Author{ID: readID(value)} // zero in a database of an older format
+		author := domain.Author{ID: readID(value)}
 		if author.ID.IsZero() || author.ID == post.Author.ID ||
 			slices.ContainsFunc(authors, func(a domain.Author) bool { return a.ID == author.ID }) {
 			continue

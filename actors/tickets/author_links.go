@@ -283,7 +283,7 @@ func (c Client) MarkDistinct(ctx context.Context, cmd domain.MarkDistinct) error
 	return err
 }
 
-// EraseAuthor deletes the notes and links of an external author. It needs [domain.Format8].
+// EraseAuthor deletes the notes and links of an external author.
 func (c Client) EraseAuthor(ctx context.Context, author domain.ID) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, author.Slot(), opEraseAuthor,
 		&eraseAuthorCommand{Author: author})

@@ -8,7 +8,7 @@ import (
 )
 
 // The conversation around external content has a row of its own, so that it is in none of this service's events or
-// replies, and in no read model. It exists from [domain.Format9] on.
+// replies, and in no read model.
 //
 // The ticket ID is zero while held content waits for a model, whose answer decides whether it gets a ticket.
 const tableContext = 'C' // author id, subject id, ticket id → storedContext
@@ -19,7 +19,7 @@ type storedContext struct {
 	Subject      domain.ID           `cbor:"2,keyasint"`
 	Space        string              `cbor:"3,keyasint,omitempty"`
 	Conversation domain.Conversation `cbor:"4,keyasint"`
-	// Erased keeps later reports of the item from bringing erased messages back. It exists from [domain.Format10] on.
+	// Erased keeps later reports of the item from bringing erased messages back.
 	Erased []erasedMessage `cbor:"810,keyasint,omitempty"`
 }
 

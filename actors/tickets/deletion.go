@@ -17,7 +17,7 @@ type eraseAccountCommand struct {
 
 // EraseAccount removes a deleted account's name, claim and words from a ticket, and closes the ticket if it has no
 // purpose without the account. Reports about other people stay open, and notes that the account wrote as staff are
-// kept. It needs [domain.Format7], and can be repeated.
+// kept. It can be repeated.
 func (c Client) EraseAccount(ctx context.Context, ticket, account domain.ID) error {
 	cmd := &eraseAccountCommand{Ticket: ticket, Account: account}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, ticket.Slot(), opEraseAccount, cmd)

@@ -61,13 +61,12 @@ func expire(tx *shard.Tx, r *expiryRequest) (done struct{}, _ error) {
 }
 
 // Spares reports whether a ticket exempts an item from spam retention. With a zero subject, it reports whether there is
-// any ticket or note about the author. It needs [domain.Format10].
+// any ticket or note about the author.
 func (c Client) Spares(ctx context.Context, author, subject domain.ID) (bool, error) {
 	return system.Query[bool](ctx, c.sys, Name, author.Slot(), opSpares, &expiryRequest{Author: author, Subject: subject})
 }
 
-// Expire erases the tickets about an expired item, unless one of them spares it by now. It needs [domain.Format10], and
-// can be repeated.
+// Expire erases the tickets about an expired item, unless one of them spares it by now. It can be repeated.
 func (c Client) Expire(ctx context.Context, author, subject domain.ID) error {
 	cmd := &expiryRequest{Author: author, Subject: subject}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, author.Slot(), opExpire, cmd)

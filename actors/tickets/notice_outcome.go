@@ -133,56 +133,6 @@ func announceNotice(tx *shard.Tx, n *domain.LegalNotice, about domain.Disputed) 
 	})
 }
 
-// correctFormat8Notices changes the answers about an item when a later decision contradicts them, in a cluster that
-// cannot store a [reportHistory]. It reads nothing for the rules' decisions.
-func correctFormat8Notices(tx *shard.Tx, e *domain.Moderated) {
-	d := &e.Decision
-	if d.Ticket.IsZero() && !e.Undone {
-		return
-	}
-
-	touched := map[domain.ID]bool{}
-	for _, n := range subjectNotices(tx, d.Author, d.Subject) {
-		published := n.Outcome == domain.LegalKept || n.Outcome == domain.LegalRestored
-		switch {
-		case n.Ticket == d.Ticket || d.Rev < n.Rev || (!e.Undone && d.At.Before(n.DecidedAt)):
-			continue
-		case d.Status == domain.Approved && n.Outcome == domain.LegalRemoved:
-			n.Outcome = domain.LegalRestored
-			n.Policy = domain.PolicyRef{}
-		case d.Status == domain.Rejected && published && (d.Rev == n.Rev || d.Basis.Published):
-			n.Outcome = domain.LegalRemoved
-			n.Policy = d.Policy
-		default:
-			continue
-		}
-		var t domain.Ticket
-		tx.Get(key(n.Ticket), &t)
-		n.Indirect = true
-		announceNotice(tx, &n, disputed(&t))
-		if !touched[t.ID] {
-			touched[t.ID] = true
-			saveAndEmit(tx, &t) // which starts the emails
-		}
-	}
-}
-
-// passNotices makes the notices of an open ticket wait for its successor, which the caller then writes.
-func passNotices(tx *shard.Tx, from, to *domain.Ticket) {
-	if from.Notices == 0 {
-		return
-	}
-	for _, n := range noticesOf(&tx.View, from.ID) {
-		if n.Ticket == from.ID {
-			n.Rev = to.Rev
-			addNotice(tx, to, &n)
-		}
-	}
-	if !to.Rank().Outranks(from.Rank()) {
-		to.Ranked = from.Rank()
-	}
-}
-
 // eraseExternalNotices erases the details of notices about erased external content, because they may quote it. Senders
 // of other notices still need their answer.
 func eraseExternalNotices(tx *shard.Tx, t *domain.Ticket) {

@@ -7,8 +7,7 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// An open ticket's rank only rises, so that no later report, from whomever, can delay a review. Before
-// [domain.Format6] nothing is stored, and [domain.Ticket.Rank] derives the rank.
+// An open ticket's rank only rises, so that no later report, from whomever, can delay a review.
 
 const (
 	// urgentWeight is the weight of reporters that makes a ticket urgent: established ones weigh 1, trusted ones 2.
@@ -70,7 +69,7 @@ func (s *service) rankReport(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicke
 }
 
 // hasRoomFor reports whether a ticket can list another reporter.
-func hasRoomFor(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTicket) bool {
+func hasRoomFor(t *domain.Ticket, c *domain.OpenTicket) bool {
 	trusted := c.Report.Standing == domain.ReporterTrusted
 	return len(t.Reporters) < maxReporters || (trusted && len(t.Reporters) < maxReporters+reservedReporters)
 }
@@ -97,7 +96,7 @@ func (s *service) countReporter(tx *shard.Tx, t *domain.Ticket, c *domain.OpenTi
 
 // ruleRank returns the rank that the rules ask for, which has no priority if they ask for none. Held content that
 // mentions its author's death is never low, because it may be a crisis that the rules have missed.
-func ruleRank(tx *shard.Tx, d *domain.Decision) domain.TicketRank {
+func ruleRank(d *domain.Decision) domain.TicketRank {
 	if inCrisis(d) {
 		return domain.TicketRank{Priority: domain.PriorityUrgent, Cause: domain.CauseCrisis}
 	}
@@ -118,7 +117,7 @@ func isLive(d *domain.Decision) bool { return d.Kind == domain.KindText || !d.Su
 // rankDecision gives a new ticket the policy and the rank that follow from a decision of the rules.
 func rankDecision(tx *shard.Tx, t *domain.Ticket, d *domain.Decision) {
 	t.Policy = d.Policy
-	if r := ruleRank(tx, d); r.Priority != 0 {
+	if r := ruleRank(d); r.Priority != 0 {
 		setRank(tx, t, r)
 	} else if d.Reports > 0 || d.ReasonCode() == domain.ReasonHiddenByReports { // published until it was reported
 		setRank(tx, t, domain.TicketRank{Priority: domain.PriorityNormal, Cause: domain.CauseReporters})
@@ -127,7 +126,7 @@ func rankDecision(tx *shard.Tx, t *domain.Ticket, d *domain.Decision) {
 
 // rankByRules raises the open tickets about an item to the band that a rule has set.
 func (s *service) rankByRules(tx *shard.Tx, d *domain.Decision) {
-	r := ruleRank(tx, d)
+	r := ruleRank(d)
 	if r.Priority == 0 {
 		return
 	}

@@ -23,7 +23,7 @@ type profileRemovalCommand struct {
 }
 
 // RecordProfileRemoval stores the ticket of a removal from a user's profile, counts it, and updates the answers to the
-// reports about that profile. It needs [domain.Format9], and can be repeated.
+// reports about that profile. It can be repeated.
 func (c Client) RecordProfileRemoval(ctx context.Context, user domain.ID, r *domain.ProfileRemoval) error {
 	cmd := &profileRemovalCommand{User: user, Removal: *r}
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, user.Slot(), opRecordProfileRemoval, cmd)

@@ -47,7 +47,7 @@ func (s *service) raidCandidate(tx *shard.Tx, _ *domain.Event, e *domain.RaidCan
 	}
 
 	m := s.raids.Add(e)
-	if !m.Raid { // release bfddd1e7 would hide the copies
+	if !m.Raid {
 		return nil
 	}
 
@@ -103,7 +103,6 @@ func mayJoin(tx *shard.Tx, c *domain.RaidCandidate, m *raid.Match) bool {
 // findRaid returns the ticket that takes n more copies of a raid.
 func findRaid(tx *shard.Tx, space string, m *raid.Match, n int) (t domain.Ticket, found bool) {
 	try := func(k shard.Key) bool {
-		// Before format 7, a later copy's rejection could not be recorded as automated, so a moderator has to see it.
 		t, found = ticketOf(tx, k)
 		return found && takes(&t, m.Domain != "", n)
 	}
@@ -189,7 +188,7 @@ func (s *service) joinRaid(tx *shard.Tx, t *domain.Ticket, joining []*domain.Rai
 	}
 
 	addCopies(tx, t, all)
-	e := raidState(tx, t)
+	e := raidState(t)
 	switch t.Outcome { // the moderator has not seen these copies
 	case domain.OutcomeApprove: // so the rules' decisions stand
 		e.By = domain.ID{}
@@ -237,12 +236,12 @@ func mergeIntoRaid(tx *shard.Tx, d *domain.Decision) {
 // raidDecided applies a decision, or its undo, to all copies if the ticket is a raid.
 func (s *service) raidDecided(tx *shard.Tx, t *domain.Ticket) {
 	if t.Raid != nil {
-		s.applyRaid(tx, raidState(tx, t), raidCopies(&tx.View, t.ID, domain.MaxRaidCopies))
+		s.applyRaid(tx, raidState(t), raidCopies(&tx.View, t.ID, domain.MaxRaidCopies))
 	}
 }
 
 // raidState returns the event that applies a raid ticket's state, without its copies.
-func raidState(tx *shard.Tx, t *domain.Ticket) domain.RaidChanged {
+func raidState(t *domain.Ticket) domain.RaidChanged {
 	e := domain.RaidChanged{
 		Ticket:     t.ID,
 		Moved:      t.Moved,

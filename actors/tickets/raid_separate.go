@@ -25,7 +25,6 @@ func (c Client) SeparateCopy(ctx context.Context, m domain.Meta, by domain.Princ
 	return r, err
 }
 
-// separateCopy needs no format check of its own, because raid tickets exist only from format 6 on.
 func (s *service) separateCopy(tx *shard.Tx, c *separateCopy) (domain.TicketChange, error) {
 	t, err := findUndecided(tx, c.Ticket, c.By)
 	if err != nil {

@@ -18,7 +18,7 @@ const (
 )
 
 // A reportHistory records what has happened to an item or a profile since its first report. Every answer to a reporter
-// or to the sender of a notice is derived from it. It has none of the content, and is stored from [domain.Format9] on.
+// or to the sender of a notice is derived from it. It has none of the content.
 type reportHistory struct {
 	Reports   []trackedReport   `cbor:"1,keyasint,omitempty"` // oldest first
 	Revisions []trackedRevision `cbor:"2,keyasint,omitempty"` // in ascending order
@@ -54,8 +54,8 @@ func historyKey(author, subject domain.ID) shard.Key {
 	return shard.KeyOf(tableHistory, author, subject[:])
 }
 
-// loadHistory returns a history without Reports for content that nobody has reported. For reports from before
-// [domain.Format9], it begins one from the notices and the open ticket.
+// loadHistory returns a history without Reports for content that nobody has reported. For reports from before format 9,
+// it begins one from the notices and the open ticket.
 func loadHistory(tx *shard.Tx, author, subject domain.ID) *reportHistory {
 	h := new(reportHistory)
 	if tx.Get(historyKey(author, subject), h) {

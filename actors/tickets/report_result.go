@@ -93,7 +93,7 @@ func (h *reportHistory) correctedResult(before *reportHistory, e *domain.Moderat
 }
 
 // settleReport sets the result of a report whose state changes, and returns the history of its content. The history is
-// empty if the state is unchanged, if the ticket has no content, and before [domain.Format9].
+// empty if the state is unchanged, or if the ticket has no content.
 func settleReport(tx *shard.Tx, before, t *domain.Ticket) *reportHistory {
 	unchanged := before.State == t.State && before.Outcome == t.Outcome
 	if unchanged || t.Kind != domain.TicketReport || t.Removal() || t.Unattached || t.Erased {
@@ -173,7 +173,7 @@ func correctAnswers(tx *shard.Tx, author, subject domain.ID, h *reportHistory, c
 	}
 }
 
-// resultOf returns a report's result, even if it closed before [domain.Format9].
+// resultOf returns a report's result, even if it closed before format 9.
 func resultOf(t *domain.Ticket) domain.ReportResult {
 	if t.Result.Outcome == "" {
 		return domain.ReportResult{Outcome: legalOutcome(t)}

@@ -71,7 +71,7 @@ func advanceReport(tx *shard.Tx, t *domain.Ticket, later []domain.ReportedVersio
 	tx.Put(reportedKey(t), later)
 }
 
-// deleteReportedVersions writes nothing for a ticket without versions, as all external ones are before format 9.
+// deleteReportedVersions writes nothing for a ticket without versions.
 func deleteReportedVersions(tx *shard.Tx, t *domain.Ticket) {
 	if tx.Has(reportedKey(t)) {
 		tx.Delete(reportedKey(t))

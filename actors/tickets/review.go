@@ -16,8 +16,7 @@ const (
 )
 
 // queueForReview files a report on behalf of a rule that published content and asked for a review. Users' reports join
-// that ticket, and rejecting it removes the content. Only a decision from [domain.Format6] on asks for a review, so the
-// format is not checked here: this node may hear of the upgrade later than the one that decided.
+// that ticket, and rejecting it removes the content.
 func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 	d := &e.Decision
 	wanted := d.Review
@@ -32,8 +31,7 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 		return
 	}
 
-	older, open := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject)
-	if open {
+	if older, open := findOpenTicket(tx, d.Author, domain.TicketReport, d.Subject); open {
 		keepReport(tx, &older, d.Rev, nil)
 		addNote(tx, &older, text)
 		return
@@ -53,10 +51,6 @@ func queueForReview(tx *shard.Tx, e *domain.Moderated) {
 		Space:     d.Space,
 	}
 	rankDecision(tx, &t, d)
-	if open { // a node of an earlier release shows only the ticket's own revision of external content
-		passNotices(tx, &older, &t)
-		closeObsolete(tx, &older, domain.OutcomeSuperseded, "A newer version took its place.")
-	}
 	openAutomatically(tx, &t)
 }
 

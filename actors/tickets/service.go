@@ -102,7 +102,7 @@ func openKey(author domain.ID, kind domain.TicketKind, subject domain.ID) shard.
 }
 
 // subjectKey is openKey, but indexes a report about a profile, which has no subject, by its user. Before format 9, all
-// profiles in a slot share one key. A ticket that is open under that key keeps it.
+// profiles in a slot shared one key. A ticket that is open under that key keeps it.
 func subjectKey(tx *shard.Tx, author domain.ID, kind domain.TicketKind, subject domain.ID) shard.Key {
 	k := openKey(author, kind, subject)
 	if kind != domain.TicketReport || !subject.IsZero() {

@@ -55,7 +55,7 @@ func findForDecision(tx *shard.Tx, c *domain.DecideTicket) (domain.Ticket, error
 	return t, nil
 }
 
-// RestoreSignUp implements domain.SignUpRestorer.
+// RestoreSignUp implements domain.TicketService.
 func (c Client) RestoreSignUp(ctx context.Context, cmd domain.RestoreSignUp) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, cmd.Ticket.Slot(), opRestoreSignUp, &cmd)
 	return err

@@ -148,7 +148,7 @@ func (s *service) join(tx *shard.Tx, c *domain.OpenTicket) (domain.Ticket, bool)
 	}
 
 	s.rankReport(tx, &t, c)
-	if hasRoomFor(tx, &t, c) {
+	if hasRoomFor(&t, c) {
 		s.countReporter(tx, &t, c)
 		t.Reporters = append(t.Reporters, c.By.ID)
 		appendEntry(tx, &t, domain.TicketEntry{Kind: domain.EntryJoined, By: author(c.By), Text: c.Text})

@@ -107,7 +107,7 @@ func noticeTally(n *domain.LegalNotice) tally {
 		switch {
 		case n.ReviewResult != "":
 			out.decided("secondReviews", n.ReviewResult, n.ObjectedAt, n.DecidedAt)
-		case n.Outcome == domain.LegalRemoved: // this case and the next are from before Format9
+		case n.Outcome == domain.LegalRemoved: // this case and the next are from before format 9
 			out.decided("secondReviews", "granted", n.ObjectedAt, n.DecidedAt)
 		case n.Outcome != "":
 			out.decided("secondReviews", "denied", n.ObjectedAt, n.DecidedAt)

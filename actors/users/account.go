@@ -22,12 +22,9 @@ type byID struct {
 }
 
 func (s *service) signUp(tx *shard.Tx, c *signUpCommand) (r signUpReply, err error) {
-	if c.Guest {
-	}
-
 	r.Previous = previousOwners(tx, c.Address)
 	// A discreet sign-up claims a handle even if the address is taken, so that both cases take the same time.
-	if !c.Guest && needsHandle(tx, c.Claimed) && (c.Discreet || !tx.Has(emailKey(c.ID.Slot(), c.Email))) {
+	if !c.Guest && needsHandle(c.Claimed) && (c.Discreet || !tx.Has(emailKey(c.ID.Slot(), c.Email))) {
 		r.NeedsHandle = c.ID
 	}
 	if len(r.Previous) == 0 && r.NeedsHandle.IsZero() {
@@ -80,7 +77,7 @@ func createAccount(tx *shard.Tx, c *signUpCommand) (domain.User, error) {
 	applyApplication(&u, c.Application)
 	tx.Put(emailKey(c.ID.Slot(), c.Email), c.ID)
 	if c.PasswordHash != "" || c.Identity != nil { // not an imported author or an API key
-		u.Emails = initialEmailSettings(tx, c.Language)
+		u.Emails = initialEmailSettings(c.Language)
 	}
 	a := account{User: u, Hash: c.PasswordHash}
 	a.Permanent = c.Application.Permanent && !c.Guest

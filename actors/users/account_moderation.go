@@ -16,7 +16,7 @@ func logKey(user domain.ID) shard.Key { return shard.KeyOf(tableLog, user) }
 var errSelf = domain.Errorf(domain.Forbidden,
 	"You cannot do this to your own account. Ask another moderator or operator.")
 
-// logAccountAction appends an entry to an account's log. It does nothing before [domain.PeopleFormat].
+// logAccountAction appends an entry to an account's log.
 func logAccountAction(tx *shard.Tx, user domain.ID, by domain.Principal, e domain.AccountEntry) {
 	var log []domain.AccountEntry
 	tx.Get(logKey(user), &log)
@@ -28,9 +28,8 @@ func logAccountAction(tx *shard.Tx, user domain.ID, by domain.Principal, e domai
 
 // noteRemoval records a removal in an account's [domain.ProfileRemovals], which notifies its owner.
 func noteRemoval(tx *shard.Tx, u *domain.User, part domain.OutcomeDetail, grounds domain.RemovalGrounds) {
-	var record *domain.ProfileRemoval
 	ticket := domain.NewID(u.ID.Slot(), tx.At(), domain.Hash64([]byte(part), u.ID[:]))
-	record = &domain.ProfileRemoval{Ticket: ticket, Part: part, At: tx.At(), Grounds: grounds}
+	record := &domain.ProfileRemoval{Ticket: ticket, Part: part, At: tx.At(), Grounds: grounds}
 
 	switch r := &u.Removals; part {
 	case domain.DetailName:

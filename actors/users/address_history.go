@@ -14,9 +14,6 @@ import (
 
 // The address history records which accounts have given up an email address, under a keyed hash of the address. It lets
 // a suspension follow the address to its next owner, and stops an import from recreating a deleted account.
-//
-// The history needs no cluster format: older releases keep its rows without reading them, and an older leader ignores
-// the command fields that carry the hash.
 
 // tableHistory maps slot, address hash → IDs of the address's previous owners, oldest first.
 const tableHistory = 'x'
@@ -80,9 +77,9 @@ type removeCommand struct {
 	domain.RemoveUser
 	Address addressHash `cbor:"100,keyasint,omitempty"` // of the account's current address
 	Source  domain.ID   `cbor:"101,keyasint,omitzero"`  // the exported user, if the deletion comes from an export
-	// By is the operator who deletes the account, or nil if its owner does. It needs [domain.Format9].
+	// By is the operator who deletes the account, or nil if its owner does.
 	By *domain.Principal `cbor:"102,keyasint,omitempty"`
-	// Expired means that the spam retention period has ended. It needs [domain.Format10].
+	// Expired means that the spam retention period has ended.
 	Expired bool `cbor:"103,keyasint,omitempty"`
 }
 

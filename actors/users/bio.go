@@ -123,7 +123,7 @@ func bioHash(user domain.ID, bio string) uint64 {
 	return domain.Hash64(user[:], letters)
 }
 
-// SetBio implements domain.BioService.
+// SetBio implements domain.ProfileService.
 func (c Client) SetBio(ctx context.Context, cmd domain.SetBio) (domain.User, domain.Position, error) {
 	return system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opSetBio, &cmd)
 }

@@ -10,7 +10,7 @@ import (
 
 const (
 	tableBookmarks    = 'b' // user ID → bookmarkHeader, if the user has bookmarks
-	tableBookmarkRows = 'k' // user ID, item ID → bookmarkRow, from Format11 on
+	tableBookmarkRows = 'k' // user ID, item ID → bookmarkRow
 )
 
 func bookmarksKey(user domain.ID) shard.Key { return shard.KeyOf(tableBookmarks, user) }
@@ -19,8 +19,8 @@ func bookmarkKey(user, item domain.ID) shard.Key {
 	return shard.KeyOf(tableBookmarkRows, user, item[:])
 }
 
-// A bookmarkHeader has all of a user's bookmarks before Format11. Their next change after the upgrade moves them into
-// rows, so that later changes do not rewrite the others.
+// A bookmarkHeader from before format 11 has all of a user's bookmarks. Their next change after the upgrade moves them
+// into rows, so that later changes do not rewrite the others.
 type bookmarkHeader struct {
 	User   domain.ID        `cbor:"1,keyasint"`
 	Inline domain.Bookmarks `cbor:"2,keyasint,omitempty"`

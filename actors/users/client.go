@@ -12,19 +12,18 @@ import (
 
 // Client sends each request to the leader of the responsible users shard.
 type Client struct {
-	sys    *system.System
-	key    []byte
-	now    func() time.Time
-	format func() int
+	sys *system.System
+	key []byte
+	now func() time.Time
 }
 
 var _ domain.UserService = Client{}
 
 // NewClient returns a client for the users service. key is the cluster secret that hashes email addresses to slots. It
 // reveals only which addresses share a slot, and must never change, or accounts could not be found. now is the clock
-// for session expiry, and format returns the cluster format.
-func NewClient(sys *system.System, key []byte, now func() time.Time, format func() int) Client {
-	return Client{sys, key, now, format}
+// for session expiry.
+func NewClient(sys *system.System, key []byte, now func() time.Time) Client {
+	return Client{sys, key, now}
 }
 
 func (c Client) commandTime() time.Time { return c.now().UTC().Truncate(time.Millisecond) }
@@ -143,7 +142,7 @@ func (c Client) remove(ctx context.Context, cmd removeCommand) (domain.User, err
 		}
 	}
 
-	// The leader of an older release does not know this query. Former addresses also expire by themselves.
+	// A failure does not stop the deletion, because former addresses also expire by themselves.
 	gone, _ := system.Query[[]string](ctx, c.sys, Name, cmd.User.Slot(), opFormers, &byID{cmd.User})
 	cmd.Address = c.hash(before.Email)
 	r, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opRemoveUser, &cmd)
@@ -215,7 +214,7 @@ func (c Client) GiveName(ctx context.Context, cmd domain.GiveName) (domain.User,
 	return c.replaceModeratedHandle(ctx, r)
 }
 
-// NotePromotion implements domain.PromotionService.
+// NotePromotion implements domain.UserService.
 func (c Client) NotePromotion(ctx context.Context, cmd domain.NotePromotion) (domain.User, error) {
 	u, _, err := system.Command[domain.User](ctx, c.sys, Name, cmd.User.Slot(), opNotePromotion, &cmd)
 	return u, err

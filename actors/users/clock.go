@@ -87,7 +87,7 @@ type provisionalDates struct {
 	SeenAt    time.Time `cbor:"2,keyasint"`
 }
 
-// needsProvisionalDate reports whether a date is in the future, and the format can store a substitute.
+// needsProvisionalDate reports whether a date is in the future.
 func needsProvisionalDate(tx *shard.Tx, date time.Time) bool {
 	return domain.FutureDated(date, tx.At())
 }

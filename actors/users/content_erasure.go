@@ -64,8 +64,7 @@ func setErasure(tx *shard.Tx, a *account, e domain.ContentErasure) {
 	}
 }
 
-// StartErasure adds content to a deleted account's [domain.User.Erasure]. It is Conflict if the account exists, and
-// needs [domain.Format11].
+// StartErasure adds content to a deleted account's [domain.User.Erasure]. It is Conflict if the account exists.
 func (c Client) StartErasure(ctx context.Context, user domain.ID, content domain.ContentErasure) error {
 	return c.changeErasure(ctx, opStartErasure, user, content)
 }

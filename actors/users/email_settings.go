@@ -10,7 +10,7 @@ import (
 )
 
 // initialEmailSettings returns the settings of an account that its owner is creating.
-func initialEmailSettings(tx *shard.Tx, language string) domain.EmailSettings {
+func initialEmailSettings(language string) domain.EmailSettings {
 	settings := domain.DefaultEmailSettings(language)
 	settings.Daily |= domain.EmailSpaces | domain.EmailHeld
 	return settings
@@ -23,7 +23,7 @@ func enableEmailsOnClaim(tx *shard.Tx, a *account) bool {
 		return false
 	}
 
-	a.User.Emails = initialEmailSettings(tx, a.User.Emails.Language)
+	a.User.Emails = initialEmailSettings(a.User.Emails.Language)
 	return true
 }
 

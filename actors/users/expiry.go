@@ -76,7 +76,7 @@ func (s *service) removeExpired(tx *shard.Tx, c *removeCommand) (domain.User, er
 }
 
 // Expire deletes a guest or an unconfirmed account that has nothing else in this service, and leaves other accounts
-// alone. It is Conflict if only a recent visit prevents the deletion. It needs [domain.Format10].
+// alone. It is Conflict if only a recent visit prevents the deletion.
 func (c Client) Expire(ctx context.Context, user domain.ID) (deleted bool, err error) {
 	cmd := domain.RemoveUser{Meta: domain.Meta{At: c.commandTime()}, User: user}
 	u, err := c.remove(ctx, removeCommand{RemoveUser: cmd, Expired: true})

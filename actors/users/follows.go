@@ -20,8 +20,6 @@ type followList struct {
 func followsKey(user domain.ID) shard.Key { return shard.KeyOf(tableFollows, user) }
 
 func (s *service) changeFollows(tx *shard.Tx, c *domain.ChangeFollows) (none struct{}, err error) {
-	if (domain.Follow{Post: c.Follow}).OfSpace() {
-	}
 	// Unfollowing also works for a disabled account, so that deleting a space can remove its follows.
 	if _, err := activeAccount(&tx.View, c.User); err != nil && !c.Follow.IsZero() {
 		return none, err

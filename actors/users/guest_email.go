@@ -9,8 +9,7 @@ import (
 	"ticketing/runtime/system"
 )
 
-// tableGuestEmail maps user ID → GuestEmail, from Format10 on. No command returns an address, so stored replies have
-// none to erase.
+// tableGuestEmail maps user ID → GuestEmail. No command returns an address, so stored replies have none to erase.
 const tableGuestEmail = 'g'
 
 var errNoGuestEmail = &domain.Error{Kind: domain.NotFound, Op: "users.guestEmail"}
@@ -27,7 +26,7 @@ type guestSearch struct {
 	Address string      `cbor:"1,keyasint"`
 	From    domain.Slot `cbor:"2,keyasint"`
 	To      domain.Slot `cbor:"3,keyasint"`
-	// Mailbox includes unconfirmed addresses and aliases. Releases before Format11 ignore it.
+	// Mailbox includes unconfirmed addresses and aliases.
 	Mailbox bool `cbor:"4,keyasint,omitempty"`
 }
 

@@ -141,7 +141,7 @@ func (c Client) replaceModeratedHandle(ctx context.Context, u domain.User) (doma
 }
 
 // needsHandle reports whether a new account must wait until its client has claimed a handle.
-func needsHandle(tx *shard.Tx, claimed string) bool {
+func needsHandle(claimed string) bool {
 	return claimed == ""
 }
 

@@ -44,8 +44,7 @@ func (s *service) saveHandleSweep(tx *shard.Tx, c *handleSweep) (struct{}, error
 	return struct{}{}, nil
 }
 
-// listAccounts returns a page of the shard's accounts, without the deleted ones. It fails until the shard uses format
-// 6, because the shard could still create an account without a handle after the sweep has passed.
+// listAccounts returns a page of the shard's accounts, without the deleted ones.
 func (s *service) listAccounts(v *shard.View, q *shard.ListingQuery) (page shard.ListingPage[domain.User], _ error) {
 	looked := 0
 	v.ScanFrom(nil, q.From, func(k shard.Key, decode func(any)) bool {
@@ -65,8 +64,8 @@ func (s *service) listAccounts(v *shard.View, q *shard.ListingQuery) (page shard
 }
 
 // SweepHandles gives every account a handle, and makes sure that every handle is claimed. It does its work once per
-// epoch: after the upgrade to format 6, and again after a restore or a recovery, whose shards may be from slightly
-// different moments. It resumes where an earlier call stopped, and concurrent calls are harmless.
+// epoch, so again after a restore or a recovery, whose shards may be from slightly different moments. It resumes where
+// an earlier call stopped, and concurrent calls are harmless.
 func (c Client) SweepHandles(ctx context.Context) error {
 	w, err := system.Query[handleSweep](ctx, c.sys, Name, 0, opHandleSweep, &struct{}{})
 	for err == nil && w.slot() < domain.Slots {

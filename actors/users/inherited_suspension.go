@@ -78,8 +78,7 @@ func suspendDeleted(tx *shard.Tx, a *account, c *domain.Suspend) (domain.User, e
 	return a.User, nil
 }
 
-// lateBanDeadline returns until when an identity that an account gives up is remembered for a ban that may follow. It
-// is zero before [domain.Format9].
+// lateBanDeadline returns until when an identity that an account gives up is remembered for a ban that may follow.
 func lateBanDeadline(tx *shard.Tx) time.Time {
 	return tx.At().Add(domain.LinkLife)
 }

@@ -13,7 +13,7 @@ import (
 // A changed email address is indexed in another slot than its account, so deleting the account takes a second command.
 // Without that command, the address would stay stored and could never sign up again.
 
-// tableLeftAddress maps user ID → the address that a deleted account has yet to release, from Format11 on.
+// tableLeftAddress maps user ID → the address that a deleted account has yet to release.
 const tableLeftAddress = 'E'
 
 func leftAddressKey(user domain.ID) shard.Key { return shard.KeyOf(tableLeftAddress, user) }

@@ -28,8 +28,7 @@ func (s *service) removeForOperator(tx *shard.Tx, c *removeCommand) (domain.User
 	return a.User, nil
 }
 
-// DeleteAccount deletes an account on behalf of a server operator. It is Conflict for the server's staff. The caller
-// must require [domain.Format9], because an older leader would take the command for the owner's.
+// DeleteAccount deletes an account on behalf of a server operator. It is Conflict for the server's staff.
 func (c Client) DeleteAccount(ctx context.Context, by domain.Principal, cmd domain.RemoveUser) (domain.User, error) {
 	return c.remove(ctx, removeCommand{RemoveUser: cmd, By: &by})
 }

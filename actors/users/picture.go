@@ -75,7 +75,7 @@ func describePictureChange(before, now *domain.User) domain.PictureChange {
 	return change
 }
 
-// ChangePicture implements domain.PictureService.
+// ChangePicture implements domain.ProfileService.
 func (c Client) ChangePicture(ctx context.Context,
 	cmd domain.ChangePicture) (domain.PictureChange, domain.Position, error) {
 	return system.Command[domain.PictureChange](ctx, c.sys, Name, cmd.User.Slot(), opChangePicture, &cmd)

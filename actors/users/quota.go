@@ -21,7 +21,7 @@ type quota struct {
 	Invitation *domain.Invitation `cbor:"3,keyasint,omitempty"`
 	// ProvisionalUntil is when the cleanup deletes an invitation if its creation is still in the future.
 	ProvisionalUntil time.Time `cbor:"4,keyasint,omitzero"`
-	// Lasting is as in [domain.Spend], from Format11 on.
+	// Lasting is as in [domain.Spend].
 	Lasting bool `cbor:"5,keyasint,omitempty"`
 }
 

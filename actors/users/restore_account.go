@@ -48,7 +48,7 @@ func (s *service) restoreAccount(tx *shard.Tx, c *domain.RestoreAccount) (r rest
 	if a.User.Removed {
 		return r, nil
 	}
-	if err = err; err != nil {
+	if err != nil {
 		return r, err
 	}
 

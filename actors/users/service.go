@@ -160,10 +160,10 @@ type account struct {
 	LateBanUntil time.Time `cbor:"170,keyasint,omitzero"`
 	// FormerHandles are oldest first.
 	FormerHandles []formerHandle `cbor:"5,keyasint,omitempty"`
-	// RemovedBios has the bioHash of each bio that a moderator has removed, oldest first, from Format8 on.
+	// RemovedBios has the bioHash of each bio that a moderator has removed, oldest first.
 	RemovedBios []uint64    `cbor:"230,keyasint,omitempty"`
 	BioApproval bioApproval `cbor:"231,keyasint,omitzero"`
-	// Permanent exempts an unconfirmed account from spam retention, from Format10 on.
+	// Permanent exempts an unconfirmed account from spam retention.
 	Permanent bool `cbor:"800,keyasint,omitempty"`
 }
 

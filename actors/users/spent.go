@@ -12,7 +12,7 @@ import (
 // is remembered beyond the credential's expiry, because a clock that is set back undoes that expiry.
 const (
 	tableSpent        = 'u' // slot, hash of the credential → its expiration time
-	tableSpentArchive = 'U' // slot → Hash64 of each key that has left tableSpent, oldest first; from Format10 on
+	tableSpentArchive = 'U' // slot → Hash64 of each key that has left tableSpent, oldest first
 )
 
 // maxSpentArchive limits a slot's archive, so that all slots together take about 1 MiB.

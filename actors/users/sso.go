@@ -44,7 +44,7 @@ type enterCommand struct {
 
 // enter asks the client to claim a handle first if the app's user is new.
 func (s *service) enter(tx *shard.Tx, c *enterCommand) (r signUpReply, err error) {
-	if needsHandle(tx, c.Claimed) && !tx.Has(foreignKey(c.ID, c.Foreign)) && !isSpent(tx, spentKey(c.ID, c.Assertion)) {
+	if needsHandle(c.Claimed) && !tx.Has(foreignKey(c.ID, c.Foreign)) && !isSpent(tx, spentKey(c.ID, c.Assertion)) {
 		return signUpReply{NeedsHandle: c.ID}, nil
 	}
 	r.User, err = s.enterByApp(tx, c)
@@ -97,7 +97,7 @@ func (s *service) signUpByApp(tx *shard.Tx, c *enterCommand) (domain.User, error
 	u.Handle = c.Claimed
 	applyApplication(&u, c.Application)
 	tx.Put(foreignKey(c.ID, c.Foreign), foreign{User: c.ID, Said: c.Said})
-	u.Emails = initialEmailSettings(tx, "")
+	u.Emails = initialEmailSettings("")
 	a := account{User: u, Foreign: c.Foreign}
 	deleted := deletedSSOKey(c.ID, c.Foreign)
 	tx.Put(accountKey(c.ID), a)

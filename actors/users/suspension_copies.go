@@ -10,7 +10,7 @@ import (
 )
 
 // tableCopies records who has inherited an account's suspension, so that the copies can end with it. It maps the source
-// account's ID, the inheriting account's ID → end of the copy, from [domain.Format9] on.
+// account's ID, the inheriting account's ID → end of the copy.
 const tableCopies = 'c'
 
 type suspensionCopy struct {

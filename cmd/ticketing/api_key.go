@@ -15,8 +15,8 @@ import (
 )
 
 func (a *app) apiKey() *cobra.Command {
-	return formerly("key", group("api-key", "Manage the API keys of bots and integrations",
-		inSpace(a.keyCreate()), inSpace(a.keyList()), a.keyRotate(), a.keyAdopt(), a.keyDelete()))
+	return group("api-key", "Manage the API keys of bots and integrations",
+		inSpace(a.keyCreate()), inSpace(a.keyList()), a.keyRotate(), a.keyAdopt(), a.keyDelete())
 }
 
 func (a *app) keyCreate() *cobra.Command {

@@ -100,9 +100,7 @@ func summarizeVerification(results []domain.ShardVerification) (lines []string, 
 			notes = append(notes, v.Remedy)
 		}
 		for _, r := range v.Replicas {
-			if r.Skipped {
-				notes = append(notes, r.Node+" was skipped, because it runs an earlier release. Check again after its upgrade.")
-			} else if r.Error != "" {
+			if r.Error != "" {
 				notes = append(notes, r.Node+" could not be checked. "+r.Error)
 			}
 		}

@@ -75,8 +75,7 @@ func (a *app) copyExport(body io.Reader) error {
 func (a *app) warnOfVersion(contents *restore.Contents) {
 	if contents.Version == 1 {
 		fmt.Fprintln(a.err, "warning: this export has format version 1, which leaves out sanctions, strikes, "+
-			"policies, disabled accounts, moderators' edits, follows, mutes and email settings; a server with "+
-			"this release exports them")
+			"policies, disabled accounts, moderators' edits, follows, mutes and email settings")
 	}
 }
 

@@ -118,13 +118,10 @@ func (a *app) sendFiles(c *cobra.Command, api *client.Client, files []string,
 			names[i] = "standard input"
 		}
 	}
-	space, _ := c.Flags().GetString("space")
 	source, _ := c.Flags().GetString("source")
 	to := &recordedImport{
-		api:      api,
-		required: space != "" && space != "-",
-		about:    client.NewImport{Name: strings.Join(names, ", "), Format: c.Name(), Source: source},
-		warn:     func(err error) { fmt.Fprintln(a.err, "warning:", err) },
+		api:   api,
+		about: client.NewImport{Name: strings.Join(names, ", "), Format: c.Name(), Source: source},
 	}
 	s, err := send(to)
 	s.Import = to.id

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -57,10 +56,6 @@ func (a *app) importOwnExport(ctx context.Context, c *cobra.Command, server *cli
 	if err != nil {
 		return err
 	}
-	earlier, err := isEarlierRelease(ctx, server, contents)
-	if err != nil {
-		return err
-	}
 	a.warnOfVersion(contents)
 	asJSON, _ := c.Flags().GetBool("json")
 	dryRun, _ := c.Flags().GetBool("dry-run")
@@ -72,13 +67,10 @@ func (a *app) importOwnExport(ctx context.Context, c *cobra.Command, server *cli
 		fmt.Fprintln(a.err, "warning: the export is of a private forum; importing it lets only members read this "+
 			"server, including its embedded comments")
 	}
-	if dryRun && earlier {
-		return a.describeExport(contents, asJSON)
-	}
 	job := exportImport{
 		file:     file,
 		contents: contents,
-		options:  restore.Options{Space: target, AddOnly: earlier},
+		options:  restore.Options{Space: target},
 		dryRun:   dryRun,
 	}
 	report, err := a.sendExport(ctx, server, spool, &job)
@@ -99,9 +91,8 @@ type exportImport struct {
 func (a *app) sendExport(ctx context.Context, server *client.Client, records io.Reader,
 	job *exportImport) (*exportReport, error) {
 	to := &recordedImport{
-		api:      server,
-		required: true,
-		about:    client.NewImport{Name: filepath.Base(job.file), Format: "jsonl"},
+		api:   server,
+		about: client.NewImport{Name: filepath.Base(job.file), Format: "jsonl"},
 	}
 	send := to.importRecords
 	if job.dryRun {
@@ -123,18 +114,6 @@ func (a *app) sendExport(ctx context.Context, server *client.Client, records io.
 		report.Import, err = to.finish(ctx)
 	}
 	return report, err
-}
-
-// isEarlierRelease reports whether the server knows only version 1 of the format, and refuses a later version for it.
-func isEarlierRelease(ctx context.Context, server *client.Client, in *restore.Contents) (bool, error) {
-	if _, err := server.PreviewRecords(ctx, nil); !hasStatus(err, http.StatusBadRequest) {
-		return false, err
-	}
-	if in.Version > 1 {
-		return true, errors.New("this server's release would drop the export's sanctions and other decisions about " +
-			"people, so nothing was imported; upgrade it, or export again with --format-version 1")
-	}
-	return true, nil
 }
 
 // importRecords implements restore.Server. The import is recorded after the first request, which creates its space.

@@ -2,8 +2,6 @@ package main
 
 import (
 	"fmt"
-	"maps"
-	"slices"
 	"time"
 
 	"ticketing/api"
@@ -86,17 +84,4 @@ func (a *app) reportExport(r *exportReport, asJSON bool) error {
 		fmt.Fprintf(a.err, "%s updated or deleted to match the file\n", plural(n, "account"))
 	}
 	return a.report(r.Summary, false)
-}
-
-// describeExport is the dry run for a server of an earlier release, which cannot say what it has already.
-func (a *app) describeExport(in *restore.Contents, asJSON bool) error {
-	if asJSON {
-		return a.json(map[string]any{"dryRun": true, "records": in.ByType, "statuses": in.ByStatus})
-	}
-	fmt.Fprintln(a.out, "dry run: nothing was imported")
-	var rows [][]string
-	for _, status := range slices.Sorted(maps.Keys(in.ByStatus)) {
-		rows = append(rows, []string{display.Printable(status), fmt.Sprint(in.ByStatus[status])})
-	}
-	return a.table([]string{"STATUS", "COMMENTS"}, rows)
 }

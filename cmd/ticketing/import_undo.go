@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -18,10 +17,8 @@ import (
 // recordedImport sends rows as one import that can be undone. It records the import before the first batch, so that a
 // file that cannot be read leaves no record.
 type recordedImport struct {
-	api      *client.Client
-	about    client.NewImport
-	required bool // an older server would ignore the space, so the import must not go ahead without a record
-	warn     func(error)
+	api   *client.Client
+	about client.NewImport
 
 	started bool
 	id      domain.ID
@@ -34,31 +31,14 @@ func (r *recordedImport) Import(ctx context.Context, rows []client.Row) ([]clien
 			return nil, err
 		}
 	}
-	if r.id.IsZero() {
-		return r.api.Import(ctx, rows)
-	}
 	return r.api.ImportInto(ctx, r.id, rows)
 }
 
 func (r *recordedImport) start(ctx context.Context) error {
 	im, err := r.api.StartImport(ctx, r.about)
-	if err != nil && !r.required && r.unsupported(ctx, err) {
-		r.warn(errors.New("this import cannot be undone until the server is upgraded to cluster format 6"))
-		err = nil
-	}
 	r.started = err == nil
 	r.id = im.ID
 	return err
-}
-
-// unsupported reports whether an error comes from an older release or cluster format. The only other conflict is an
-// undo in progress, which the list of imports shows; before the upgrade that list is empty.
-func (r *recordedImport) unsupported(ctx context.Context, err error) bool {
-	if !hasStatus(err, http.StatusConflict) {
-		return hasStatus(err, http.StatusNotFound)
-	}
-	all, err := r.api.Imports(ctx)
-	return len(all) == 0 && (err == nil || hasStatus(err, http.StatusNotFound))
 }
 
 func hasStatus(err error, status int) bool {
@@ -83,11 +63,7 @@ type previewedImport struct{ api *client.Client }
 
 // Import implements upload.Server.
 func (p previewedImport) Import(ctx context.Context, rows []client.Row) ([]client.RowResult, error) {
-	results, err := p.api.PreviewImport(ctx, rows)
-	if hasStatus(err, http.StatusNotFound) {
-		err = errors.New("this server does not support --dry-run; upgrade it first")
-	}
-	return results, err
+	return p.api.PreviewImport(ctx, rows)
 }
 
 func importCounts(c domain.ImportCounts) string {

@@ -120,12 +120,6 @@ func group(use, short string, commands ...*cobra.Command) *cobra.Command {
 	return c
 }
 
-// formerly keeps a command working under the name that it had in earlier releases.
-func formerly(name string, c *cobra.Command) *cobra.Command {
-	c.Aliases = append(c.Aliases, name)
-	return c
-}
-
 // between requires lo to hi arguments, and otherwise reports the command's usage. A negative hi means no maximum.
 func between(lo, hi int) cobra.PositionalArgs {
 	return func(c *cobra.Command, args []string) error {

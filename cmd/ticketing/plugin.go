@@ -30,7 +30,7 @@ func (a *app) plugin() *cobra.Command {
 		inSpace(a.pluginRollback()), inSpace(a.pluginRetire()), a.pluginResume())
 	addSection(c, "Observe rules", inSpace(a.pluginList()), inSpace(a.pluginHistory()), inSpace(a.pluginLogs()),
 		inSpace(a.pluginStats()), a.pluginUsage(), inSpace(a.pluginDecisions()),
-		formerly("backtests", inSpace(a.pluginBacktests())))
+		inSpace(a.pluginBacktests()))
 	addSection(c, "Share plugins", a.pluginPublish(), a.pluginInstall(), a.pluginSign(), a.pluginKeys())
 	return c
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func (a *app) sessionKey() *cobra.Command {
-	return formerly("keys", group("session-key", "Manage the key that signs sessions", a.sessionKeyRotate()))
+	return group("session-key", "Manage the key that signs sessions", a.sessionKeyRotate())
 }
 
 func (a *app) sessionKeyRotate() *cobra.Command {

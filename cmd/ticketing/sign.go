@@ -68,8 +68,8 @@ func signVersion(key ed25519.PrivateKey, module domain.Digest, name, version str
 }
 
 func (a *app) pluginKeys() *cobra.Command {
-	return formerly("keys", group("signing-key", "Manage the keys that are trusted to sign plugins",
-		a.keysList(), a.keysAdd(), a.keysRemove(), a.keysNew()))
+	return group("signing-key", "Manage the keys that are trusted to sign plugins",
+		a.keysList(), a.keysAdd(), a.keysRemove(), a.keysNew())
 }
 
 func (a *app) keysList() *cobra.Command {

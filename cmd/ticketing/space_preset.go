@@ -30,8 +30,7 @@ func (a *app) warnOfSkippedRules(ctx context.Context, api *client.Client, slug, 
 	for _, p := range all {
 		for _, step := range p.Steps {
 			if p.Name == preset && step.Action == "skip" {
-				fmt.Fprintf(a.err, "Warning: the preset could not set up the rule %s. If the server is being "+
-					"upgraded, apply the preset again after `ticketing cluster upgrade`.\n", step.Rule)
+				fmt.Fprintf(a.err, "Warning: the preset could not set up the rule %s.\n", step.Rule)
 			}
 		}
 	}

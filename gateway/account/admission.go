@@ -68,9 +68,8 @@ func (g *Handlers) admit(s *edge.Spending, in applicant, purpose string) (a doma
 		solved, err := s.Solve(purpose, in.Solution)
 		if err != nil {
 			return a, err
-		} else {
-			a.Challenge = domain.AnswerOf(solved)
 		}
+		a.Challenge = domain.AnswerOf(solved)
 	}
 	invited := false
 	if !invitation.ID.IsZero() {

@@ -13,11 +13,8 @@ import (
 
 // WriteBio stores a bio on the caller's behalf, without running the rules.
 func (g *Handlers) WriteBio(c *edge.Call, cmd domain.SetBio) (domain.User, error) {
-	if g.Services.Bios == nil {
-		return domain.User{}, edge.NotFound()
-	}
 	cmd.By = c.Caller.Principal()
-	u, pos, err := g.Services.Bios.SetBio(c.Context(), cmd)
+	u, pos, err := g.Services.ProfileEdits.SetBio(c.Context(), cmd)
 	if err != nil {
 		return u, domain.Wrap("account.WriteBio", err)
 	}
@@ -80,7 +77,7 @@ func (g *Handlers) SetBio(c *edge.Call) error {
 // profileForm is the data of the Edit profile page.
 type profileForm struct {
 	Name, Handle, Bio string
-	HasBio, BioHeld   bool
+	BioHeld           bool
 	Helpline          string // a URL, if the held bio states an intent to self-harm
 
 	Picture, PendingPicture domain.ID
@@ -106,7 +103,6 @@ func (g *Handlers) ShowEditProfile(c *edge.Call, status int, f *web.FormErrors) 
 		Picture:        u.Picture,
 		PendingPicture: u.PendingPicture.Upload,
 		CanUpload:      c.OffersImageUploads(nil),
-		HasBio:         g.Services.Bios != nil,
 		BioHeld:        u.BioReview.Pending != "",
 	}
 	if u.BioReview.Crisis {

@@ -36,7 +36,7 @@ const (
 // addresses, and an account that is claimed with an operator's link keeps its placeholder.
 func (g *Handlers) isUnclaimed(ctx context.Context, u *domain.User) (bool, error) {
 	isAPIKey := strings.HasSuffix(u.Email, "@key.invalid")
-	if u.Guest || isAPIKey || g.Services.AccountRestorer == nil {
+	if u.Guest || isAPIKey {
 		return false, nil
 	}
 

@@ -97,12 +97,9 @@ func (g *Handlers) proveOwner(c *edge.Call, proof deletionProof) (domain.RemoveU
 }
 
 // DeleteAccountOf deletes a user's account on behalf of the calling operator, unless it is deleted already. It is
-// Conflict for staff and API keys. From [domain.Format11] on, the same command stores the job that erases the content.
+// Conflict for staff and API keys. The same command stores the job that erases the content.
 func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID, content domain.ContentErasure) error {
 	const op = "gateway.DeleteAccountOf"
-	if g.Services.AccountDeleter == nil {
-		return edge.NotFound()
-	}
 
 	u, err := g.Services.Users.User(c.Context(), user)
 	if err != nil || u.Removed {
@@ -124,7 +121,7 @@ func (g *Handlers) DeleteAccountOf(c *edge.Call, user domain.ID, content domain.
 
 	return g.removeAccount(c, domain.RemoveUser{User: user, Erasure: content},
 		func(ctx context.Context, cmd domain.RemoveUser) (domain.User, error) {
-			return g.Services.AccountDeleter.DeleteAccount(ctx, c.Caller.Principal(), cmd)
+			return g.Services.Users.DeleteAccount(ctx, c.Caller.Principal(), cmd)
 		})
 }
 
@@ -156,9 +153,6 @@ func (g *Handlers) removeAccount(c *edge.Call, cmd domain.RemoveUser,
 
 // leaveSpaces removes a user from every space.
 func (g *Handlers) leaveSpaces(c *edge.Call, u domain.User) error {
-	if g.Services.Spaces == nil {
-		return nil
-	}
 	spaces, err := g.Services.Spaces.RolesOf(c.Context(), u.ID)
 	if err != nil {
 		return err

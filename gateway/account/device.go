@@ -55,18 +55,8 @@ func parseUserCode(text string) (code string, ok bool) {
 
 func formatUserCode(code string) string { return code[:4] + "-" + code[4:] }
 
-func (g *Handlers) needDeviceGrants(c *edge.Call) error {
-	if g.Services.DeviceGrants == nil {
-		return domain.Errorf(domain.NotFound, "This server does not support signing in with a device code.")
-	}
-	return nil
-}
-
 // AuthorizeDevice starts a grant. It ignores the body, because clients are not registered and there are no scopes.
 func (g *Handlers) AuthorizeDevice(c *edge.Call) error {
-	if err := g.needDeviceGrants(c); err != nil {
-		return err
-	}
 	code := newUserCode()
 	out := api.DeviceAuthorization{
 		DeviceCode:      code + rand.Text(),
@@ -92,9 +82,6 @@ func (g *Handlers) AuthorizeDevice(c *edge.Call) error {
 }
 
 func (g *Handlers) deviceGrant(c *edge.Call, userCode string) (domain.DeviceGrant, error) {
-	if err := g.needDeviceGrants(c); err != nil {
-		return domain.DeviceGrant{}, err
-	}
 	code, ok := parseUserCode(userCode)
 	if !ok {
 		return domain.DeviceGrant{}, errUserCode

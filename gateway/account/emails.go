@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 	"ticketing/gateway/translation"
 	"ticketing/gateway/web"
 	"ticketing/internal/logredact"
@@ -227,11 +226,6 @@ func (g *Handlers) deliver(ctx context.Context, m outgoing, begin func() error) 
 	}
 
 	text := m.body + "\n-- \n" + g.SenderName() + "\n"
-	mailer, ok := g.Services.Mail.(edge.MessageMailer)
-	if !ok {
-		return g.Services.Mail.SendOnce(ctx, m.to, m.subject, text, begin)
-	}
-
 	html := g.NewEmailHTML(ctx, m.language)
 	before, after, _ := strings.Cut(m.body, m.link)
 	html.Paragraphs(before)
@@ -239,7 +233,7 @@ func (g *Handlers) deliver(ctx context.Context, m outgoing, begin func() error) 
 	html.Paragraphs(after)
 	message := domain.EmailMessage{To: m.to, Subject: m.subject, Text: text, Test: m.test}
 	html.AddTo(&message)
-	return mailer.SendMessage(ctx, message, begin)
+	return g.Services.Mail.SendMessage(ctx, message, begin)
 }
 
 // registerLinkToken returns the token for an email's link and, unless k is 0, registers it with the users service. The

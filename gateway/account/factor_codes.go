@@ -120,23 +120,10 @@ func (g *Handlers) compareTOTP(c *edge.Call, user domain.ID, sealed []byte, text
 	return code
 }
 
-// FactorsOf returns how an account signs in. It needs [domain.Format6].
+// FactorsOf returns how an account signs in.
 func (g *Handlers) FactorsOf(c *edge.Call, user domain.ID) (domain.Factors, error) {
-	if err := g.needFactors(c); err != nil {
-		return domain.Factors{}, err
-	}
 	f, err := g.Services.Factors.Factors(c.Context(), user)
 	return f, domain.Wrap("gateway.FactorsOf", err)
-}
-
-// HasFactors reports whether second factors are available, so that pages can offer them.
-func (g *Handlers) HasFactors() bool { return g.Services.Factors != nil }
-
-func (g *Handlers) needFactors(c *edge.Call) error {
-	if g.Services.Factors == nil {
-		return edge.NotFound()
-	}
-	return nil
 }
 
 // readCode prepares a TOTP or recovery code for the users service. Pass the command's outcome to reportCode.

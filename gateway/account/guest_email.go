@@ -23,8 +23,7 @@ var errGuestLink = domain.Errorf(domain.BadRequest,
 	"This link is no longer valid. To get replies by email, enter your address with your next comment.")
 
 func (g *Handlers) emailsGuests() bool {
-	_, sends := g.Services.Mail.(edge.MessageMailer)
-	return sends && g.Services.Notifications != nil
+	return g.Services.Mail != nil
 }
 
 // AsksGuestForEmail reports whether the widget offers the caller a field for an address. It does so until one is

@@ -107,7 +107,7 @@ func (g *Handlers) isMembersName(c *edge.Call, name string) (bool, error) {
 // namesakes returns the accounts that have a name as their handle, or whose display name looks like it.
 func (g *Handlers) namesakes(c *edge.Call, name string) (map[domain.ID]domain.User, error) {
 	users := map[domain.ID]domain.User{}
-	if g.HasProfiles() && domain.CheckHandle(name) == nil {
+	if domain.CheckHandle(name) == nil {
 		u, err := g.Services.Profiles.UserByHandle(c.Context(), name)
 		if err == nil {
 			users[u.ID] = u

@@ -99,9 +99,6 @@ func (g *Handlers) ResumeForm(c *edge.Call, f *edge.Form) error {
 
 // IdentitiesOf lists a user's linked identities.
 func (g *Handlers) IdentitiesOf(c *edge.Call, user domain.ID) ([]api.LinkedIdentity, error) {
-	if !g.HasIdentities() {
-		return nil, nil
-	}
 	linked, err := g.Services.Identities.Identities(c.Context(), user)
 	var out []api.LinkedIdentity
 	for _, i := range linked.Identities {

@@ -116,11 +116,11 @@ func (g *Handlers) keepLastOperator(c *edge.Call, u *domain.User, identity *doma
 }
 
 func (g *Handlers) mapMemberships(c *edge.Call, user domain.ID, provider string, roles map[string]domain.Roles) error {
-	if g.Services.MembershipMapper == nil || !g.AnySpace() {
+	if !g.AnySpace() {
 		return nil
 	}
 	return domain.Wrap("gateway.mapMemberships", g.ChangeMemberships(c, user, func() error {
-		return g.Services.MembershipMapper.MapMemberships(c.Context(),
+		return g.Services.Spaces.MapMemberships(c.Context(),
 			domain.MapMemberships{Meta: c.FreshMeta(), User: user, Provider: provider, Roles: roles})
 	}))
 }

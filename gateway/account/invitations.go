@@ -53,17 +53,7 @@ func (g *Handlers) invitationOf(i *domain.Invitation, by inviter) api.Invitation
 	}
 }
 
-func (g *Handlers) needsInvitations(c *edge.Call) error {
-	if g.Services.SignUps == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 func (g *Handlers) invitations(c *edge.Call) ([]api.Invitation, error) {
-	if err := g.needsInvitations(c); err != nil {
-		return nil, err
-	}
 	stored, err := g.Services.SignUps.Invitations(c.Context())
 	if err != nil {
 		return nil, domain.Wrap("gateway.invitations", err)
@@ -87,7 +77,7 @@ func (g *Handlers) invitations(c *edge.Call) ([]api.Invitation, error) {
 
 func (g *Handlers) invite(c *edge.Call, in api.NewInvitation) (none api.Invitation, err error) {
 	meta, err := c.Meta()
-	if err = cmp.Or(g.needsInvitations(c), err); err != nil {
+	if err != nil {
 		return none, err
 	}
 	days := *cmp.Or(in.Days, new(7))
@@ -115,7 +105,7 @@ func (g *Handlers) invite(c *edge.Call, in api.NewInvitation) (none api.Invitati
 
 func (g *Handlers) revokeInvitation(c *edge.Call) error {
 	id, meta, err := c.Command(nil)
-	if err = cmp.Or(err, g.needsInvitations(c)); err != nil {
+	if err != nil {
 		return err
 	}
 	_, err = g.Services.SignUps.ChangeInvitation(c.Context(),

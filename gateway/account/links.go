@@ -151,9 +151,7 @@ func (g *Handlers) checkReset(c *edge.Call, user domain.ID, proof []byte, passwo
 		return err
 	}
 	u, err := g.Services.Users.Proven(c.Context(), user, proof)
-	if domain.KindOf(err) == domain.Unavailable { // a leader on an older release does not support this query
-		return nil
-	} else if err != nil {
+	if err != nil {
 		g.Audit(c, slog.LevelWarn, "password reset refused", user)
 		return domain.Wrap("gateway.checkReset", err)
 	}

@@ -234,7 +234,7 @@ func (g *Handlers) requestNameReview(c *edge.Call, u domain.User, name, why stri
 	})
 	switch domain.KindOf(err) {
 	case domain.OK:
-	case domain.Unavailable, domain.Conflict: // some nodes run an older release, or did until recently
+	case domain.Unavailable:
 		return u, errNameReviewUnavailable
 	default:
 		return u, domain.Wrap(op, err)

@@ -98,7 +98,7 @@ func (o *Outbox) addAgain(m domain.Mail, cause domain.CommandID) {
 	}
 }
 
-// persist stores a new email, leased to this node. If the cluster has no queue, m.Change stays zero.
+// persist stores a new email, leased to this node.
 func (o *Outbox) persist(m *domain.Mail, cause domain.CommandID) error {
 	if o.store == nil {
 		return nil
@@ -117,8 +117,6 @@ func (o *Outbox) persist(m *domain.Mail, cause domain.CommandID) error {
 		*m = stored
 	case domain.Reused:
 		return errAlreadyQueued
-	case domain.Conflict: // the cluster format predates the queue
-		return nil
 	}
 	return err
 }

@@ -16,9 +16,6 @@ const maxOutageDelay = time.Hour
 
 // outage reports whether the email check fails, and since when.
 func (o *Outbox) outage() (since time.Time, failing bool) {
-	if o.health == nil {
-		return time.Time{}, false
-	}
 	check := o.health.EmailHealth()
 	return check.At, check.State == domain.HealthFailing
 }

@@ -105,7 +105,7 @@ func (g *Handlers) SignUpPage(c *edge.Call) error {
 func (g *Handlers) showSignUp(c *edge.Call, status int, in authView, f *web.FormErrors) error {
 	v := web.View{Title: "Create an account", Tab: "signup", Here: in.Next, Errors: f, Data: &in}
 	v.PopUp = g.popUpSite(c, in.Next)
-	in.HasHandles = g.HasProfiles() && v.PopUp == ""
+	in.HasHandles = v.PopUp == ""
 	v.Assets = []string{"challenge.js"}
 	invitation, err := g.checkMode(c, in.Invitation)
 	invited := invitation.Uses < invitation.MaxUses
@@ -329,7 +329,6 @@ type accountView struct {
 	// KeepsImages means that the account's posts and comments keep their images if it is deleted.
 	KeepsImages bool
 
-	HasProfiles bool
 	Handle      string
 	TypedHandle string // in a form that was refused
 	Muted       []domain.Author
@@ -373,7 +372,6 @@ func (g *Handlers) renderAccount(c *edge.Call, status int, out accountView, f *w
 	out.AskPassword = out.HasPassword && !isConfirmed(c, &us, &known)
 	out.KeepsImages = g.HasFormat(domain.Format12)
 	out.Managed = !out.HasPassword && u.Methods == 0
-	out.HasProfiles = g.HasProfiles()
 	out.Handle = u.Handle
 	out.WantedName = u.Wish.Name
 	out.Renamed = u.Renamed

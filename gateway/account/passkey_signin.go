@@ -26,8 +26,6 @@ type passkeyForm struct {
 	Elsewhere string
 }
 
-func (g *Handlers) hasPasskeys() bool { return g.Services.Passkeys != nil && g.HasFactors() }
-
 // ceremonyOf returns the ceremony of the form with the given CSRF token. The edge has checked the request's host.
 func (g *Handlers) ceremonyOf(c *edge.Call, token string) ceremony {
 	origin := g.Origin(c)
@@ -69,9 +67,6 @@ func (g *Handlers) namedOrigin(c *edge.Call) string {
 
 // offerPasskeySignIn returns the form with which anyone signs in without a password, or nil.
 func (g *Handlers) offerPasskeySignIn(c *edge.Call, v *web.View) *passkeyForm {
-	if !g.hasPasskeys() {
-		return nil
-	}
 	form := g.newPasskeyForm(c, v, "/login/passkey", func(y ceremony) string { return y.requestOptions(nil) })
 	form.Autofill = true
 	return form
@@ -92,9 +87,6 @@ func (g *Handlers) offerOwnPasskeys(c *edge.Call, v *web.View, u *domain.User, a
 // usePasskey verifies the assertion in a form, uses up its challenge, and returns the passkey's owner. If user is not
 // zero, the passkey must be that user's.
 func (g *Handlers) usePasskey(c *edge.Call, f *edge.Form, user domain.ID) (_ domain.User, err error) {
-	if !g.hasPasskeys() {
-		return domain.User{}, edge.NotFound()
-	}
 	defer func() { g.logPasskeyRefusal(c, user, err) }()
 	y := g.ceremonyOf(c, f.Get("csrf_token"))
 	a, err := y.parseAssertion(f.Get(passkeyField))

@@ -12,17 +12,7 @@ import (
 	"ticketing/gateway/web"
 )
 
-func (g *Handlers) needPasskeys(c *edge.Call) error {
-	if g.Services.Passkeys == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 func (g *Handlers) ownPasskeys(c *edge.Call) ([]domain.Passkey, error) {
-	if err := g.needPasskeys(c); err != nil {
-		return nil, err
-	}
 	own, err := g.Services.Passkeys.Passkeys(c.Context(), c.Caller.User)
 	return own, domain.Wrap("gateway.ownPasskeys", err)
 }
@@ -38,12 +28,9 @@ func passkeyOf(p domain.Passkey) api.Passkey {
 	}
 }
 
-// PasskeysOf lists the caller's passkeys. It is empty while the cluster has none.
+// PasskeysOf lists the caller's passkeys.
 func (g *Handlers) PasskeysOf(c *edge.Call) ([]api.Passkey, error) {
 	views := []api.Passkey{}
-	if !g.hasPasskeys() {
-		return views, nil
-	}
 	own, err := g.ownPasskeys(c)
 	for _, p := range own {
 		views = append(views, passkeyOf(p))
@@ -96,9 +83,6 @@ func (g *Handlers) NewPasskeyForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if err := g.needPasskeys(c); err != nil {
-		return err
-	}
 	if err := g.RequireRecentProof(c); err != nil {
 		return err
 	}
@@ -145,7 +129,7 @@ func (g *Handlers) addPasskey(c *edge.Call, f *edge.Form) (codes []string, err e
 func (g *Handlers) passkeyChange(c *edge.Call) (cmd domain.ChangePasskey, err error) {
 	cmd = domain.ChangePasskey{Meta: c.FreshMeta(), User: c.Caller.User, Session: c.Caller.Session}
 	cmd.Passkey.ID, err = c.ID("id")
-	return cmd, cmp.Or(err, g.needPasskeys(c))
+	return cmd, err
 }
 
 func (g *Handlers) renamePasskey(c *edge.Call, name string) (domain.Passkey, error) {
@@ -213,9 +197,6 @@ func (g *Handlers) RemovePasskeyForm(c *edge.Call) error {
 }
 
 func (g *Handlers) removePassword(c *edge.Call) error {
-	if err := g.needPasskeys(c); err != nil {
-		return err
-	}
 	if err := g.RequireRecentProof(c); err != nil {
 		return err
 	}

@@ -25,11 +25,7 @@ var (
 
 // ownFactors returns how the caller's account signs in, also before the cluster has second factors.
 func (g *Handlers) ownFactors(c *edge.Call) (domain.Factors, error) {
-	if g.HasFactors() {
-		return g.FactorsOf(c, c.Caller.User)
-	}
-	known, err := g.ownCredentials(c)
-	return domain.Factors{User: known.User, HasPassword: known.PasswordHash != ""}, err
+	return g.FactorsOf(c, c.Caller.User)
 }
 
 // lacksSecondFactor reports whether the account has a second factor that the caller's session has not passed.

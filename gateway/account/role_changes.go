@@ -15,8 +15,8 @@ func (g *Handlers) notifyRoleChange(c *edge.Call, user domain.ID, space string, 
 		return
 	}
 	u, err := g.Services.Users.User(c.Context(), user)
-	if before.Moderates() != now.Moderates() && g.Services.Promotions != nil {
-		_, err = g.Services.Promotions.NotePromotion(domain.WithoutAudit(c.Context()),
+	if before.Moderates() != now.Moderates() {
+		_, err = g.Services.Users.NotePromotion(domain.WithoutAudit(c.Context()),
 			domain.NotePromotion{Meta: c.FreshMeta(), User: user, Space: space, Revoked: before.Moderates()})
 	}
 	if err != nil {

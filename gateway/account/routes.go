@@ -25,8 +25,6 @@ func (g *Handlers) apiRoutes() []edge.Route {
 			NonMembers: true},
 		{Method: "POST", Pattern: "/api/users/signout", Handler: g.SignOut, Access: edge.Anyone, StrictCookie: true,
 			NonMembers: true},
-		{Method: "GET", Pattern: "/api/users/currentuser", Handler: g.CurrentUser, Access: edge.Anyone,
-			StrictCookie: true, DeprecatedSince: edge.DuplicatesDeprecated(), NonMembers: true},
 		{Method: "GET", Pattern: "/api/users/me", Handler: g.Me, Access: edge.User, Where: edge.Anywhere,
 			Scope: domain.ScopeRead, NonMembers: true},
 		{Method: "PATCH", Pattern: "/api/users/me", Handler: g.PatchMe, Access: edge.User, Publishes: true},

@@ -27,7 +27,7 @@ var errSetup = domain.Errorf(domain.Forbidden,
 
 // setupOpen reports whether token can still create the first operator.
 func (g *Handlers) setupOpen(token string) bool {
-	return g.Services.Setup != nil && g.Services.Setup.Open(token)
+	return g.Services.Setup.Open(token)
 }
 
 // claimSetup creates the first operator and signs them in. Validation errors refer to the sign-up fields.

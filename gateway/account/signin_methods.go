@@ -26,11 +26,7 @@ type methodsView struct {
 	HasOtherWay bool
 }
 
-// signInMethods returns nil while the cluster has no second factors.
 func (g *Handlers) signInMethods(c *edge.Call) (*methodsView, error) {
-	if !g.hasPasskeys() {
-		return nil, nil
-	}
 	f, err := g.FactorsOf(c, c.Caller.User)
 	if err != nil {
 		return nil, err

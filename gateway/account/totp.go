@@ -69,9 +69,6 @@ func (g *Handlers) checkFactorProof(c *edge.Call) error {
 	if err := c.OptionalJSON(&in); err != nil {
 		return err
 	}
-	if err := g.needFactors(c); err != nil {
-		return err
-	}
 	_, err := g.confirmOwner(c, "password", in)
 	return err
 }
@@ -206,9 +203,6 @@ func (g *Handlers) ResetFactors(c *edge.Call) error {
 
 // ResetFactorsOf removes a user's second factors on behalf of the calling operator, and signs the user out everywhere.
 func (g *Handlers) ResetFactorsOf(c *edge.Call, user domain.ID) error {
-	if err := g.needFactors(c); err != nil {
-		return err
-	}
 	u, err := g.Services.Factors.ResetFactors(c.Context(),
 		domain.ResetFactors{Meta: c.FreshMeta(), By: c.Caller.Principal(), User: user})
 	if err != nil {

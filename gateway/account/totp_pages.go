@@ -114,9 +114,6 @@ func (g *Handlers) factorForm(c *edge.Call) (*edge.Form, error) {
 	if c.Use != edge.ForBrowser {
 		return nil, domain.Errorf(domain.Forbidden, "This form can only be used in a browser.")
 	}
-	if err := g.needFactors(c); err != nil {
-		return nil, err
-	}
 	return c.Form()
 }
 

@@ -380,17 +380,6 @@ func (g *Handlers) endCurrentSession(c *edge.Call) error {
 	return nil
 }
 
-func (g *Handlers) CurrentUser(c *edge.Call) error {
-	var out struct {
-		CurrentUser *api.User `json:"currentUser"`
-	}
-	if c.Caller != nil {
-		v := g.self(c)
-		out.CurrentUser = &v
-	}
-	return c.Reply(200, &out)
-}
-
 func (g *Handlers) Me(c *edge.Call) error {
 	u := g.self(c)
 	u.StaffRightsWithheld = c.StaffRightsWithheld()

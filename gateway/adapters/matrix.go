@@ -126,7 +126,7 @@ func (g *Handlers) verdictOn(c *edge.Call, e *matrixEvent, options matrixOptions
 		return api.Verdict{}, err
 	}
 
-	// The hold is still missing if the event has no text, or if a node of an older release let a model release it.
+	// The hold is still missing if the event has no text.
 	if v := &verdicts[0]; hold != "" && !stops(v) && !v.Trial {
 		v.Action = domain.ActionHold.String()
 		v.Reason = hold

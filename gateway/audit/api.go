@@ -30,13 +30,6 @@ type Handlers struct{ *web.Web }
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{w} }
 
-func (g *Handlers) available(c *edge.Call) error {
-	if g.Services.Audit == nil {
-		return domain.Errorf(domain.Unavailable, "The audit log is not available on this node.")
-	}
-	return nil
-}
-
 // filterValues returns the filter parameters that the request sets.
 func filterValues(c *edge.Call) (url.Values, error) {
 	values := url.Values{}
@@ -103,7 +96,7 @@ func (g *Handlers) search(c *edge.Call, values url.Values) (r results, err error
 	if err != nil {
 		return r, err
 	}
-	if err := g.available(c); err != nil || !reach.Any() {
+	if !reach.Any() {
 		return r, err
 	}
 	f.Spaces = reach.Spaces
@@ -164,9 +157,6 @@ func (g *Handlers) checkpoint(c *edge.Call) (api.AuditCheckpoint, error) {
 
 // Checkpoint returns a signed checkpoint of the log's current state.
 func (g *Handlers) Checkpoint(c *edge.Call) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
 	g.Services.Audit.AwaitAudit(c.Context())
 	signed, err := g.checkpoint(c)
 	return c.Respond(&signed, err)
@@ -174,9 +164,6 @@ func (g *Handlers) Checkpoint(c *edge.Call) error {
 
 // Export streams the whole log with a signed checkpoint.
 func (g *Handlers) Export(c *edge.Call) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
 	c.SetContentType("application/x-ndjson")
 	if c.IsHead() {
 		return nil

@@ -17,11 +17,10 @@ import (
 const pagePath = "/admin/audit"
 
 type pageView struct {
-	Available bool
-	Values    url.Values // the filters
-	Entries   []entryView
-	Server    bool // the viewer operates the server
-	Signed    api.AuditCheckpoint
+	Values  url.Values // the filters
+	Entries []entryView
+	Server  bool // the viewer operates the server
+	Signed  api.AuditCheckpoint
 }
 
 type entryView struct {
@@ -86,11 +85,8 @@ func (g *Handlers) Page(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out := &pageView{Values: values, Available: g.available(c) == nil, Server: c.IsOperator()}
+	out := &pageView{Values: values, Server: c.IsOperator()}
 	view := web.View{Title: "Audit log", Data: out, Assets: []string{"audit.css"}}
-	if !out.Available {
-		return g.Render(c, http.StatusOK, "audit.html", view)
-	}
 	c.PageSize = domain.MaxLimit // many entries can share a row
 	r, err := g.search(c, values)
 	if err != nil {

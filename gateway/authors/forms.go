@@ -23,7 +23,7 @@ func (g *Handlers) TicketForm(c *edge.Call, f *edge.Form) error {
 // PersonForm handles those forms on an account's page.
 func (g *Handlers) PersonForm(c *edge.Call, f *edge.Form) error {
 	id, err := c.ID("id")
-	if err = cmp.Or(err, g.available(c)); err != nil {
+	if err != nil {
 		return err
 	}
 	s, err := g.find(c, id, "")

@@ -11,14 +11,6 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// labelsAvailable returns an error until the cluster can store labels.
-func (g *Handlers) labelsAvailable(c *edge.Call) error {
-	if g.Services.AuthorLabels == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 // addLabel gives an author a label for a number of days, or without an end if that is 0.
 func (g *Handlers) addLabel(c *edge.Call, s subject, name string, days int) (domain.AuthorLabel, error) {
 	var faults domain.Fields
@@ -75,7 +67,7 @@ func (g *Handlers) changeLabel(c *edge.Call, s subject, l domain.AuthorLabel, da
 // CreateLabel gives an author a label in the path's space, or in the default space.
 func (g *Handlers) CreateLabel(c *edge.Call) error {
 	var in api.NewAuthorLabel
-	if err := cmp.Or(g.labelsAvailable(c), c.JSON(&in)); err != nil {
+	if err := c.JSON(&in); err != nil {
 		return err
 	}
 	s, err := g.find(c, in.User, in.Author.ID)
@@ -93,7 +85,7 @@ func (g *Handlers) CreateLabel(c *edge.Call) error {
 // DeleteLabel removes the label ?name= from ?user= or ?author=.
 func (g *Handlers) DeleteLabel(c *edge.Call) error {
 	name, err := c.Query("name")
-	if err = cmp.Or(g.labelsAvailable(c), err); err != nil {
+	if err != nil {
 		return err
 	}
 	user, externalID, err := authorInQuery(c)
@@ -114,9 +106,6 @@ func (g *Handlers) DeleteLabel(c *edge.Call) error {
 
 // ListLabels returns a page of the labels that are in force in the path's space, or in all spaces.
 func (g *Handlers) ListLabels(c *edge.Call) error {
-	if err := g.labelsAvailable(c); err != nil {
-		return err
-	}
 	filter, err := g.labelFilter(c)
 	if err != nil {
 		return err
@@ -167,10 +156,6 @@ func (g *Handlers) labelFilter(c *edge.Call) (f domain.AuthorLabelFilter, err er
 
 // submitLabel handles the form that adds a label. It accepts capitals, which phones put at the start of a field.
 func (g *Handlers) submitLabel(c *edge.Call, f *edge.Form, s subject) error {
-	if err := g.labelsAvailable(c); err != nil {
-		return err
-	}
-
 	days := 0
 	if text := strings.TrimSpace(f.Get("label-days")); text != "" {
 		var err error
@@ -186,9 +171,6 @@ func (g *Handlers) submitLabel(c *edge.Call, f *edge.Form, s subject) error {
 // submitUnlabel handles a button that removes a label. Its value is "SPACE/NAME", because the server's moderators see
 // the labels of all spaces.
 func (g *Handlers) submitUnlabel(c *edge.Call, value string, s subject) error {
-	if err := g.labelsAvailable(c); err != nil {
-		return err
-	}
 	moderated, err := c.AccessibleSpaces(edge.Moderator)
 	if err != nil {
 		return domain.Wrap("authors.submitUnlabel", err)

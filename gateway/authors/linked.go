@@ -13,7 +13,7 @@ import (
 // authorOfTicket returns the author of the ticket in the path, if the caller handles it.
 func (g *Handlers) authorOfTicket(c *edge.Call) (s subject, err error) {
 	id, err := c.ID("id")
-	if err = cmp.Or(err, g.available(c)); err != nil {
+	if err != nil {
 		return s, err
 	}
 	found, err := c.ReadableTicket(id)

@@ -111,7 +111,7 @@ func (g *Handlers) deleteNote(c *edge.Call, id domain.ID) error {
 // CreateNote adds a note in the path's space, or in the default space.
 func (g *Handlers) CreateNote(c *edge.Call) error {
 	var in api.NewAuthorNote
-	if err := cmp.Or(g.available(c), c.JSON(&in)); err != nil {
+	if err := c.JSON(&in); err != nil {
 		return err
 	}
 	s, err := g.find(c, in.User, in.Author.ID)
@@ -128,7 +128,7 @@ func (g *Handlers) CreateNote(c *edge.Call) error {
 // ListNotes returns the notes about ?user= or ?author= in the path's space, or in all spaces.
 func (g *Handlers) ListNotes(c *edge.Call) error {
 	user, externalID, err := authorInQuery(c)
-	if err = cmp.Or(g.available(c), err); err != nil {
+	if err != nil {
 		return err
 	}
 	s, err := g.find(c, user, externalID)
@@ -142,7 +142,7 @@ func (g *Handlers) ListNotes(c *edge.Call) error {
 // DeleteNote erases a note.
 func (g *Handlers) DeleteNote(c *edge.Call) error {
 	id, err := c.ID("id")
-	if err = cmp.Or(err, g.available(c)); err == nil {
+	if err == nil {
 		err = g.deleteNote(c, id)
 	}
 	if err == nil {

@@ -13,14 +13,6 @@ type Handlers struct{ *web.Web }
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{w} }
 
-// available returns an error until the cluster can store notes and links.
-func (g *Handlers) available(c *edge.Call) error {
-	if g.Services.AuthorNotes == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 // Routes returns the routes that this package serves.
 func (g *Handlers) Routes() []edge.Route {
 	return []edge.Route{

@@ -98,9 +98,6 @@ func (g *Handlers) commit(c *edge.Call, change *domain.BrandingChange) error {
 	if c.Space != nil && (change.Icon != nil || change.Links != nil) {
 		return domain.InvalidField("space", "The tab icon and the footer's links are set for the entire server.")
 	}
-	if err := c.RequireFormat(change.Format()); err != nil {
-		return err
-	}
 
 	meta, err := c.Meta()
 	switch {
@@ -113,8 +110,6 @@ func (g *Handlers) commit(c *edge.Call, change *domain.BrandingChange) error {
 		if err == nil {
 			c.Space = &space
 		}
-	case g.Services.Site == nil:
-		return edge.NotFound()
 	default:
 		_, err = g.Services.Site.ChangeSite(c.Context(),
 			domain.ChangeSite{Meta: meta, By: c.Caller.Principal(), IfMatch: domain.AnyMatch, Branding: change})

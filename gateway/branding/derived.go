@@ -81,7 +81,7 @@ func (g *Handlers) derivedFile(ctx context.Context, name string, site *domain.Si
 	source := artwork{
 		Branding: site.Branding,
 		initial:  web.InitialOf(site),
-		read:     func(file string) ([]byte, error) { return g.Services.Logos.LogoImage(ctx, domain.FirstSpace, file) },
+		read:     func(file string) ([]byte, error) { return g.Services.Spaces.LogoImage(ctx, domain.FirstSpace, file) },
 	}
 	file, err := source.encode(name)
 	if err == nil {

@@ -12,12 +12,9 @@ import (
 
 // Logo serves a logo to anyone who can read its space.
 func (g *Handlers) Logo(c *edge.Call) error {
-	if g.Services.Logos == nil {
-		return edge.NotFound()
-	}
 	name, _ := c.UserValue("file").(string)
 	file := strings.Clone(name) // the query may outlive the request's buffers
-	image, err := g.Services.Logos.LogoImage(c.Context(), c.Slug(), file)
+	image, err := g.Services.Spaces.LogoImage(c.Context(), c.Slug(), file)
 	if err != nil {
 		return domain.Wrap("branding.Logo", err)
 	}

@@ -19,9 +19,7 @@ const defaultAccent = "#1f63c6"
 const spareLinkRows = 2
 
 type settingsView struct {
-	Available bool // the cluster format can store a logo and a color
-	Complete  bool // it can also store the other settings
-	Here      string
+	Here string
 
 	Preview     *previewView
 	PreviewPath string
@@ -81,8 +79,6 @@ func (g *Handlers) show(c *edge.Call, status int, faults *web.FormErrors) error 
 	}
 
 	v := settingsView{
-		Available:   true,
-		Complete:    true,
 		Here:        settingsPath(c),
 		Preview:     g.savedPreview(c.Space),
 		PreviewPath: "/appearance/preview" + web.InSpace(c.Slug()),
@@ -101,7 +97,7 @@ func (g *Handlers) show(c *edge.Call, status int, faults *web.FormErrors) error 
 	if typed := linksIn(sent); typed != nil {
 		v.Links = linkRows(typed, 0)
 	}
-	if c.Sent != nil && v.Available {
+	if c.Sent != nil {
 		if draft, err := g.draftPreview(c, g.keptChange(c, c.Sent)); err == nil {
 			v.Preview = draft
 			v.Unsaved = true

@@ -117,7 +117,7 @@ func (g *Handlers) draftOf(c *edge.Call, change *domain.BrandingChange) *artwork
 		case change.Icon != nil && change.Icon.File == file:
 			return change.IconImage, nil
 		}
-		return g.Services.Logos.LogoImage(c.Context(), c.Slug(), file)
+		return g.Services.Spaces.LogoImage(c.Context(), c.Slug(), file)
 	}
 	return draft
 }

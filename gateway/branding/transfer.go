@@ -25,7 +25,7 @@ func (g *Handlers) Export(ctx context.Context, space *domain.Space) (*api.Record
 		}
 
 		var err error
-		*image, err = g.Services.Logos.LogoImage(ctx, slug, stored.File)
+		*image, err = g.Services.Spaces.LogoImage(ctx, slug, stored.File)
 		if err != nil && domain.KindOf(err) != domain.NotFound { // NotFound: it was removed during the export
 			return nil, err
 		}

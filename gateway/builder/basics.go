@@ -24,7 +24,6 @@ type Basics struct {
 
 	Swearing swearingView
 	Words    *wordsView // nil if the builder cannot read the rules
-	Learns   bool
 	Taught   []taughtPolicy
 	Try      *tryView
 }
@@ -114,7 +113,6 @@ func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
 		Here:       rulesURL(c),
 		IsOperator: c.IsOperator(),
 		Others:     s.space == nil && g.AnySpace(),
-		Learns:     g.Services.Learning != nil,
 	}
 	b.OwnRules = s.slug != c.Slug() && slices.ContainsFunc(s.rules, func(r siteRule) bool {
 		return r.owner == s.slug && r.Name != domain.LearnedRule && !onlySetsHoldMode(c, r)
@@ -133,10 +131,8 @@ func (g *Handlers) Basics(c *edge.Call) (*Basics, error) {
 	if b.Swearing, err = g.swearing(c, s); err != nil {
 		return nil, err
 	}
-	if b.Learns {
-		if b.Taught, err = g.taughtPolicies(c, s.slug); err != nil {
-			return nil, err
-		}
+	if b.Taught, err = g.taughtPolicies(c, s.slug); err != nil {
+		return nil, err
 	}
 	b.Try, err = g.tryComment(c, s)
 	return b, err

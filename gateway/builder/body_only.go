@@ -13,8 +13,6 @@ func countsAppendedText(r *conditions.Rule) bool { return r.DependsOnBody() && !
 func (d *draft) bodyOnly(stored *conditions.Rule) *bool {
 	r := conditions.Rule{When: d.When.Node()}
 	switch {
-	case !d.format9:
-		return nil
 	case !r.DependsOnBody() && stored != nil:
 		return stored.BodyOnly
 	case !r.DependsOnBody():
@@ -30,5 +28,5 @@ func (d *draft) bodyOnly(stored *conditions.Rule) *bool {
 // OffersBody reports whether the editor offers the correction for a rule that counts appended text.
 func (v *editorView) OffersBody() bool {
 	bodyOnly := v.bodyOnly(v.set.find(v.Original))
-	return v.format9 && countsAppendedText(&conditions.Rule{When: v.When.Node(), BodyOnly: bodyOnly})
+	return countsAppendedText(&conditions.Rule{When: v.When.Node(), BodyOnly: bodyOnly})
 }

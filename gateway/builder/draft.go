@@ -39,7 +39,6 @@ type draft struct {
 
 	// CorrectsBody says that the moderator has accepted the correction for a rule that counts appended text.
 	CorrectsBody bool
-	format9      bool // the cluster has reached that format
 
 	// The tests are stored as changes, so that tests which another moderator adds in the meantime are kept.
 	Marks   map[string]bool // by decision ID: whether the rule should match

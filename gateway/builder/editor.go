@@ -25,9 +25,7 @@ type editorView struct {
 	Staff    bool          // the rules also run on content by staff
 
 	set        *ruleSet
-	actions    []action
 	Exemptable []string // other rules and plugins
-	format11   bool     // the cluster has reached that format
 }
 
 // Exemptions returns the rules and plugins that an allow rule can exempt from.
@@ -36,13 +34,7 @@ func (v *editorView) Exemptions() []conditionform.Option {
 }
 
 // Actions returns the choices under "Then", the most common first.
-func (v *editorView) Actions() []action { return v.actions }
-
-// OffersAuthorLabel reports whether the rule can label authors.
-func (v *editorView) OffersAuthorLabel() bool { return v.format9 }
-
-// OffersBeforeSending reports whether the rule can be shown to authors before they send.
-func (v *editorView) OffersBeforeSending() bool { return v.format11 }
+func (v *editorView) Actions() []action { return actions }
 
 // KnownLabels returns the author labels that the space's rules set or test.
 func (v *editorView) KnownLabels() []string { return conditionform.AuthorLabelsOf(v.set.Rules) }
@@ -67,7 +59,6 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 		return nil, domain.Wrap("builder.newEditor", err)
 	}
 
-	d.format9 = true
 	stored := set.find(d.Original)
 	v := &editorView{
 		draft:   d,
@@ -77,16 +68,10 @@ func (g *Handlers) newEditor(c *edge.Call, d *draft, set *ruleSet) (*editorView,
 		Off:     stored != nil && stored.Disabled,
 		Preview: newPreview(d, d.tests(stored)),
 	}
-	v.format11 = true
 	v.Preview.Loading = !d.When.Blank()
 	v.Session = strconv.FormatUint(edge.Entropy(), 36)
 	if c.Sent != nil {
 		v.Session = c.Sent.Get("session")
-	}
-	for _, a := range actions {
-		if a.Name == d.Action || clusterSupports(c, conditions.Rule{Action: a.Name}) {
-			v.actions = append(v.actions, a)
-		}
 	}
 
 	for _, r := range set.Rules {

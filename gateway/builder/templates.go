@@ -211,14 +211,14 @@ type templateGroupView struct {
 
 type templateView struct{ Name, About, Link string }
 
-// templateViews returns the templates that the cluster can run. It leaves out empty groups.
+// templateViews returns the templates that suit the site. It leaves out empty groups.
 func templateViews(c *edge.Call) (groups []templateGroupView) {
 	for _, group := range templateGroups {
 		view := templateGroupView{Title: group.Title}
 		for _, t := range group.Templates {
 			config := conditions.Config{Rules: []conditions.Rule{t.Rule}}
 			ofForum := group.ForForum || config.UsesTopic() || config.Uses(conditions.FieldStaffTags)
-			if clusterSupports(c, t.Rule) && (!ofForum || c.Edge.HasForum(c.Context())) {
+			if !ofForum || c.Edge.HasForum(c.Context()) {
 				link := editorLink(c.Slug(), "template", t.ID)
 				view.Templates = append(view.Templates, templateView{t.Name, t.About, link})
 			}
@@ -228,15 +228,6 @@ func templateViews(c *edge.Call) (groups []templateGroupView) {
 		}
 	}
 	return groups
-}
-
-// clusterSupports reports whether the cluster has reached the format that a rule needs.
-func clusterSupports(c *edge.Call, r conditions.Rule) bool {
-	config := conditions.Config{Rules: []conditions.Rule{r}}
-	if config.NeedsFormat11() {
-		return true
-	}
-	return true
 }
 
 // draftFromTemplate returns a new draft in the moderator's language. Without an ID, the draft has one empty condition.

@@ -29,9 +29,6 @@ type tryFinding struct {
 }
 
 func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
-	if g.Services.RuleTester == nil {
-		return nil, nil
-	}
 	text, err := c.Query("text")
 	if c.Sent != nil {
 		text = c.Sent.Get("text")
@@ -51,7 +48,7 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 	unsaved, err := g.unsavedConfigs(c, s)
 	if err == nil {
 		v.Unsaved = len(unsaved) > 0
-		v.Decision, err = g.Services.RuleTester.TryDraft(c.Context(), s.space, unsaved, text, c.At)
+		v.Decision, err = g.Services.Previews.TryDraft(c.Context(), s.space, unsaved, text, c.At)
 	}
 	if domain.KindOf(err) == domain.Conflict { // saving is refused too, and the page must still show the form
 		err = domain.Errorf(domain.Invalid, "%s", edge.Sentence(err))

@@ -42,7 +42,7 @@ func (g *Handlers) unsavedChoices(c *edge.Call, s *site) (all []unsavedChoice, _
 			err = (&ruleSet{rules}).applyWords(added, removed)
 		}
 		if err == nil && holdChanged {
-			err = web.CheckHoldMode(c, mode)
+			err = web.CheckHoldMode(mode)
 		}
 		if err != nil {
 			return nil, err

@@ -29,9 +29,6 @@ func (g *Handlers) Backup(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	if g.Services.Backups == nil {
-		return domain.Errorf(domain.Unavailable, "Backups are not available on this node.")
-	}
 	if c.IsHead() {
 		c.SetContentTypeBytes(typeTar)
 		return nil

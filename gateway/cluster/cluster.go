@@ -24,9 +24,6 @@ var memberEvents = map[domain.MemberState]string{
 
 // ClusterStatus returns the cluster's status. Times are truncated to milliseconds, as everywhere in the API.
 func (g *Handlers) ClusterStatus(c *edge.Call) (domain.ClusterStatus, error) {
-	if g.Services.Cluster == nil {
-		return domain.ClusterStatus{}, edge.NotFound()
-	}
 	s, err := g.Services.Cluster.ClusterStatus(c.Context())
 	if err != nil {
 		return s, domain.Wrap("gateway.clusterStatus", err)
@@ -91,9 +88,6 @@ type formatView struct {
 }
 
 func (g *Handlers) RaiseFormat(c *edge.Call) error {
-	if g.Services.Cluster == nil {
-		return edge.NotFound()
-	}
 	meta, err := c.Meta()
 	if err != nil {
 		return err
@@ -120,7 +114,7 @@ func (g *Handlers) changeMember(c *edge.Call, change domain.SetMember) error {
 // setMember sets the desired state of the node in the request's path. It adds the node and the caller to change.
 func (g *Handlers) setMember(c *edge.Call, change domain.SetMember) (node string, err error) {
 	node, _ = c.UserValue("node").(string)
-	if g.Services.Cluster == nil || !domain.ValidNode(node) {
+	if !domain.ValidNode(node) {
 		return "", edge.NotFound()
 	}
 	node = string([]byte(node)) // copy, because the request's buffer is reused

@@ -10,9 +10,6 @@ import (
 
 // DeadLetters lists the events that services failed to process.
 func (g *Handlers) DeadLetters(c *edge.Call) error {
-	if g.Services.Cluster == nil {
-		return edge.NotFound()
-	}
 	limit, err := c.Limit()
 	if err != nil {
 		return err
@@ -28,7 +25,7 @@ func (g *Handlers) DeadLetters(c *edge.Call) error {
 func (g *Handlers) Redeliver(c *edge.Call) error {
 	s, _ := c.UserValue("letter").(string)
 	id, err := domain.ParseLetterID(s)
-	if g.Services.Cluster == nil || err != nil {
+	if err != nil {
 		return edge.NotFound()
 	}
 	meta, err := c.Meta()

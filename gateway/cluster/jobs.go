@@ -28,9 +28,6 @@ func (g *Handlers) RetryJobForm(c *edge.Call) error {
 }
 
 func (g *Handlers) retryJob(c *edge.Call) error {
-	if g.Services.Jobs == nil {
-		return edge.NotFound()
-	}
 	id, _ := c.UserValue("job").(string)
 	id = strings.Clone(id) // the path's text does not outlive the request
 	if err := g.Services.Jobs.RetryJob(c.Context(), id); err != nil {

@@ -15,10 +15,6 @@ type replicationView struct {
 
 // RaiseReplication raises the number of voting replicas per shard.
 func (g *Handlers) RaiseReplication(c *edge.Call) error {
-	if g.Services.Replication == nil {
-		return edge.NotFound()
-	}
-
 	var in replicationView
 	if err := c.JSON(&in); err != nil {
 		return err
@@ -28,7 +24,7 @@ func (g *Handlers) RaiseReplication(c *edge.Call) error {
 		return err
 	}
 
-	err = g.Services.Replication.RaiseReplication(c.Context(), domain.RaiseReplication{
+	err = g.Services.Cluster.RaiseReplication(c.Context(), domain.RaiseReplication{
 		Meta:        meta,
 		By:          c.Caller.Principal(),
 		Replication: in.Replication,

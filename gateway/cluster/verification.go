@@ -7,14 +7,10 @@ import (
 
 // VerifyShard starts a comparison of a shard's replicas, or reports its progress.
 func (g *Handlers) VerifyShard(c *edge.Call) error {
-	if g.Services.Verifier == nil {
-		return edge.NotFound()
-	}
-
 	var in domain.VerifyShard
 	if err := c.JSON(&in); err != nil {
 		return err
 	}
-	v, err := g.Services.Verifier.VerifyShard(c.Context(), in)
+	v, err := g.Services.Cluster.VerifyShard(c.Context(), in)
 	return c.Respond(&v, domain.Wrap("gateway.VerifyShard", err))
 }

@@ -183,18 +183,12 @@ func (v conditionView) FieldGroups() (groups [][]conditions.Field) {
 	return groups
 }
 
-// offers reports whether the cluster format has a field, and whether it can match in the form's space.
+// offers reports whether a field can match in the form's space.
 func (f *Form) offers(field string) bool {
 	if field == conditions.FieldCategory && len(f.categories) == 0 {
 		return false
 	}
 	ofForum := strings.HasPrefix(field, "topic.") || field == conditions.FieldStaffTags ||
 		(field == conditions.FieldOrigin && f.call.Edge.ServerPurpose() == domain.PurposeComments)
-	if ofForum && !f.call.Edge.HasForum(f.call.Context()) {
-		return false
-	}
-	if field == conditions.FieldTopicAge || field == conditions.FieldNewDomains {
-		return true
-	}
-	return true
+	return !ofForum || f.call.Edge.HasForum(f.call.Context())
 }

@@ -72,9 +72,6 @@ func (s suggestions) addRecentItems(c *edge.Call) {
 
 func (s suggestions) addLabelsInForce(c *edge.Call) {
 	service := c.Edge.Services.AuthorLabels
-	if service == nil {
-		return
-	}
 
 	filter := domain.AuthorLabelFilter{At: c.At, Space: c.Slug(), AllSpaces: c.Space == nil}
 	page, _ := service.AuthorLabels(c.Context(), filter, domain.Page{Limit: domain.MaxLimit})
@@ -122,9 +119,6 @@ func (v conditionView) SuggestedValues() []string {
 // learnedLabels returns the policies whose learned models are on.
 func (v conditionView) learnedLabels() (labels []string) {
 	c := v.Editor.call
-	if c.Edge.Services.Learning == nil {
-		return nil
-	}
 
 	all, _ := c.Edge.Services.Learning.LearningOverview(c.Context(), c.Slug())
 	for _, l := range all {

@@ -10,10 +10,8 @@ import (
 // authorEmail records the caller's network, and returns their [accountFacts].
 func authorEmail(c *edge.Call) domain.AuthorEmail {
 	var seen edge.Sighting
-	if c.Edge.HasAuthorLinks() {
-		seen = c.SightingOf(c.Caller.User)
-		c.RecordSightings(c.Slug(), seen)()
-	}
+	seen = c.SightingOf(c.Caller.User)
+	c.RecordSightings(c.Slug(), seen)()
 	return accountFacts(c, seen)
 }
 
@@ -28,7 +26,7 @@ func accountFacts(c *edge.Call, seen edge.Sighting) (account domain.AuthorEmail)
 		account.Handle = c.Caller.Handle
 	}
 	account.StaffInWidget = c.StaffInWidget()
-	if !g.HasAuthorLinks() || seen.Established {
+	if seen.Established {
 		return account
 	}
 	email := c.Caller.Email

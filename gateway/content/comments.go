@@ -75,10 +75,7 @@ func (g *Handlers) reply(c *edge.Call, post domain.ID, in *commentInput) (domain
 	if err := domain.CheckCommentWithImages(in.Text, in.Images.Images()); err != nil {
 		return domain.Created{}, err
 	}
-	err := c.CheckTextFormat(in.Format)
-	if err != nil {
-		return domain.Created{}, err
-	}
+	var err error
 	if in.Locale, err = c.Locale(in.Locale); err != nil {
 		return domain.Created{}, err
 	}

@@ -40,7 +40,7 @@ func (g *Handlers) checkDraft(ctx context.Context, c *edge.Call, in *api.Draft) 
 	default:
 		err = domain.Errorf(domain.BadRequest, "Provide either a post or a title.")
 	}
-	if err != nil || g.Services.Drafts == nil || (cmd.Post == nil && cmd.Comment == nil) {
+	if err != nil || (cmd.Post == nil && cmd.Comment == nil) {
 		return nil, err
 	}
 
@@ -282,7 +282,7 @@ func newDraftContent(c *edge.Call, in *api.Draft) (domain.Content, error) {
 
 	var err error
 	content.Locale, err = c.Locale(in.Locale)
-	return content, cmp.Or(err, c.CheckTextFormat(in.Format))
+	return content, err
 }
 
 // draftImages returns the facts about a draft's images, without their matches in hash lists. current are those that an

@@ -69,7 +69,7 @@ func (im *importer) tagsOf(r *api.Row) (tags domain.Tags, warning string) {
 	var omitted, causes []string
 	for _, name := range r.Tags.List() {
 		more, err := domain.ParseTags(append(tags.List(), name)...)
-		if err = cmp.Or(err, more.Check(im.g.Format())); err == nil {
+		if err == nil {
 			tags = more
 			continue
 		}
@@ -88,7 +88,7 @@ func (im *importer) tagsOf(r *api.Row) (tags domain.Tags, warning string) {
 
 // category returns the slug for a category's name or slug, and adds the category if it is missing.
 func (im *importer) category(name string) (slug string, added bool, err error) {
-	if err := domain.CheckCategoryIn(name, im.target.slug(), im.g.Format()); err != nil {
+	if err := domain.CheckCategoryIn(name, im.target.slug()); err != nil {
 		return "", false, err
 	}
 

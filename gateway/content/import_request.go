@@ -92,10 +92,7 @@ func (g *Handlers) readImportTarget(c *edge.Call, target *ImportTarget) (err err
 	target.By = c.Caller.User
 	target.Space = c.Space
 	id, err := c.Query("import")
-	if err != nil || (id == "" && target.Space == nil) {
-		return err
-	}
-	if id == "" {
+	if err != nil || id == "" {
 		return err
 	}
 	if target.Import, err = domain.ParseID(id); err != nil {

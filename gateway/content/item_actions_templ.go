@@ -31,7 +31,7 @@ func (a *itemActions) likeButton(r *web.Renderer) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if a.Interactive && a.Visible() && !a.Placeholder {
+		if a.Visible() && !a.Placeholder {
 			if a.SignedIn {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 1, "<button form=\"act\" formaction=\"")
 				if templ_7745c5c3_Err != nil {
@@ -293,7 +293,7 @@ func (a *itemActions) menu(r *web.Renderer) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if a.SignedIn && a.CanReply && a.Visible() && a.Markdown && !a.Placeholder {
+		if a.SignedIn && a.CanReply && a.Visible() && !a.Placeholder {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 24, "<a href=\"")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

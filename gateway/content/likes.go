@@ -83,7 +83,7 @@ func (g *Handlers) sendLike(c *edge.Call, cmd domain.SetLike) (domain.LikeResult
 
 // likedItems returns the IDs that the caller likes among a post and its comments.
 func (g *Handlers) likedItems(c *edge.Call, post domain.ID) (map[domain.ID]bool, error) {
-	if c.Caller == nil || g.Services.Likes == nil {
+	if c.Caller == nil {
 		return nil, nil
 	}
 	return g.Services.Likes.LikedItems(c.Context(), c.Caller.User, post)

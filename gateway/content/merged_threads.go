@@ -81,7 +81,7 @@ func (g *Handlers) releaseMerged(c *edge.Call, thread domain.Thread, action doma
 // topic from then on, because new comments no longer reach them as replies.
 func (g *Handlers) MergeThread(c *edge.Call, post *domain.Post, into domain.ID) (domain.Position, error) {
 	cmd := domain.MergeThread{Meta: c.FreshMeta(), Thread: post.ID, Into: into}
-	if !post.StandsForPage() && g.CanFollow() && g.ThreadOf(post.ID).Root != into {
+	if !post.StandsForPage() && g.ThreadOf(post.ID).Root != into {
 		cmd.Notify = post.Author.ID != c.Caller.User
 		_, err := g.Services.Notifications.ChangeFollows(domain.WithoutAudit(c.Context()),
 			domain.ChangeFollows{Meta: c.FreshMeta(), User: post.Author.ID, Follow: post.ID})

@@ -18,21 +18,14 @@ func (g *Handlers) onTopicLink(c *edge.Call, post domain.ID, text string) bool {
 	return err == nil && topic.Related(p.Title+"\n"+p.Body, text) // the command reports a missing post
 }
 
-// publishedPosts is the part of the read model that returns a post's public view, with unresolved quotes.
-type publishedPosts interface {
-	PublishedPost(id domain.ID) (domain.Post, bool)
-}
-
 // topicPost is like postFor. For a caller who sees only the published text, it prefers the read model, which showed
 // them that text and needs no leadership check.
 func (g *Handlers) topicPost(c *edge.Call, id domain.ID) (domain.Post, error) {
-	if posts, ok := g.Services.Query.(publishedPosts); ok {
-		p, published := posts.PublishedPost(id)
-		if published && !markdown.MayQuote(p.Format, p.Body) {
-			viewer, err := c.ViewerIn(p.Space)
-			if err == nil && !viewer.Sees(p.Author.ID) {
-				return p, nil
-			}
+	p, published := g.Services.Query.PublishedPost(id)
+	if published && !markdown.MayQuote(p.Format, p.Body) {
+		viewer, err := c.ViewerIn(p.Space)
+		if err == nil && !viewer.Sees(p.Author.ID) {
+			return p, nil
 		}
 	}
 	return g.postFor(c, id, c.ViewerIn)

@@ -33,9 +33,6 @@ const (
 // imported one, which in turn is merged into a thread that an import or a moderator has linked to the page. Threads
 // that a moderator has merged or separated stay as they are.
 func (g *Handlers) AttachPage(ctx context.Context, a Attachment) (outcome PageOutcome, err error) {
-	if g.Services.PageLinks == nil {
-		return PageShown, nil
-	}
 	page, invalid := pageurl.Parse(a.URL)
 	link := domain.PageLink{Thread: a.Thread, URL: page.URL(), Trusted: true}
 	if invalid == nil {

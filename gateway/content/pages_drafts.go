@@ -49,7 +49,7 @@ func pickerDraftCheck(c *edge.Call, notes []domain.DraftNote) (*web.DraftCheck, 
 		return nil, err
 	}
 
-	check := &web.DraftCheck{Target: api.Draft{Format: c.PageTextFormat()}, Notes: notes}
+	check := &web.DraftCheck{Target: api.Draft{Format: domain.Markdown}, Notes: notes}
 	for _, option := range marked.Options {
 		check.Spaces = append(check.Spaces, option.Slug)
 	}

@@ -43,7 +43,7 @@ func (g *Handlers) SpacesPage(c *edge.Call) error {
 			continue
 		}
 
-		row.Topics, row.Comments = g.Services.TopicCounts.CountTopics(row.Slug)
+		row.Topics, row.Comments = g.Services.Forum.CountTopics(row.Slug)
 		if row.Topics == 0 || budget == 0 {
 			continue
 		}

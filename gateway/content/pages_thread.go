@@ -86,15 +86,15 @@ type sortLink struct {
 
 // commentsHeading is the data of the heading above the comments. It is a cache key.
 type commentsHeading struct {
-	Post                   domain.ID
-	Comments               uint32
-	Order                  domain.CommentOrder
-	Interactive, OneBranch bool
+	Post      domain.ID
+	Comments  uint32
+	Order     domain.CommentOrder
+	OneBranch bool
 }
 
 // Heading is for the template.
 func (t *threadView) Heading() []web.Fragment {
-	h := commentsHeading{t.Post.ID, t.Comments, t.Order, t.Interactive, t.Branch != ""}
+	h := commentsHeading{t.Post.ID, t.Comments, t.Order, t.Branch != ""}
 	return []web.Fragment{{Template: "commentshead", Data: h, Key: h}}
 }
 
@@ -105,10 +105,9 @@ func (t commentsHeading) Orders() (links []sortLink) {
 		domain.NewestFirst: "Newest",
 		domain.TopFirst:    "Top",
 	} {
-		if order := domain.CommentOrder(i); order != domain.TopFirst || t.Interactive {
-			links = append(links,
-				sortLink{label, "/posts/" + t.Post.String() + "?sort=" + order.String() + "#comments", order == t.Order})
-		}
+		order := domain.CommentOrder(i)
+		links = append(links,
+			sortLink{label, "/posts/" + t.Post.String() + "?sort=" + order.String() + "#comments", order == t.Order})
 	}
 	return links
 }
@@ -233,8 +232,6 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 	shared := controls{
 		SignedIn:    c.Caller != nil,
 		Suspended:   c.Restricted(domain.SanctionBan),
-		Interactive: true,
-		Markdown:    c.PageTextFormat() == domain.Markdown,
 		CanBookmark: c.Caller != nil,
 		CanReply: !c.Restricted(domain.SanctionMute) && (c.Caller == nil || c.Caller.Approval == "") &&
 			(viewer.Moderates || !post.Locked()),
@@ -246,8 +243,8 @@ func (g *Handlers) newThreadView(c *edge.Call, page *domain.TreePage, linked dom
 		Order:       page.Order,
 		Rest:        page.Rest,
 		Unopened:    page.Unread.New,
-		Format:      c.PageTextFormat(),
-		CanFollow:   c.Caller != nil && g.CanFollow(),
+		Format:      domain.Markdown,
+		CanFollow:   c.Caller != nil,
 		Mentions:    g.mentionsURL(c),
 		Images:      newImageFields(c, nil),
 	}

@@ -18,7 +18,7 @@ func (g *Handlers) addModeration(c *edge.Call, t *threadView) (err error) {
 	reports := domain.TicketFilter{State: domain.TicketOpen, Kind: domain.TicketReport, Spaces: []string{t.Post.Space}}
 	err = findOpenTickets(c, reports, tickets)
 	add := func(k *controls, id domain.ID, author domain.Author, item *domain.Content) {
-		k.CanBan = g.HasSanctions() && !k.Mine && !author.Moderator && author.Name != domain.RemovedName
+		k.CanBan = !k.Mine && !author.Moderator && author.Name != domain.RemovedName
 		held := item.Status == domain.Held
 		if held && !read[author.ID] && err == nil {
 			filter := domain.TicketFilter{Undecided: true, Author: author.ID, Spaces: []string{item.Space}}

@@ -22,7 +22,6 @@ import (
 // controls describes what the viewer can do with a post or comment.
 type controls struct {
 	SignedIn, Suspended     bool
-	Interactive             bool      // the cluster stores likes, pins and locks
 	CanReply                bool      // and edit: the viewer is not suspended, and no lock applies
 	Mine                    bool      // the viewer is the author
 	Ours                    bool      // the viewer is the author or a moderator
@@ -34,7 +33,6 @@ type controls struct {
 	Cause                   web.Cause // of Ticket
 	CanBan                  bool      // the viewer can ban the author
 	ManagedAsPage           bool      // a blog's admin pages have the actions on the whole thread
-	Markdown                bool      // the cluster stores Markdown, which quotes need
 	CanBookmark, Bookmarked bool
 
 	Builder  *web.BuilderMessages // only for the author
@@ -123,7 +121,7 @@ func (p *openingPost) Actions() *itemActions {
 	}
 	if p.Merged {
 		a.Permalink += "#p-" + p.Post.ID.String()
-	} else if p.Moderates && p.Interactive && p.Post.Visible() && !p.ManagedAsPage {
+	} else if p.Moderates && p.Post.Visible() && !p.ManagedAsPage {
 		a.Moderated = &p.Post
 	}
 	return a

@@ -148,7 +148,7 @@ func (g *Handlers) FeedPage(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	out.CanFollow = c.Caller != nil && g.CanFollowSpaces()
+	out.CanFollow = c.Caller != nil
 	out.Following = edge.FollowsSpace(follows, out.Place)
 	v := web.View{Title: "Topics", Tab: "feed", Assets: forumAssets(c), Data: &out}
 	if !g.HasForum(c.Context()) {

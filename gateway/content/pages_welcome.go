@@ -25,7 +25,7 @@ func (g *Handlers) welcome(c *edge.Call) *welcome {
 	w := &welcome{Name: site.Name, Description: site.Description, More: len(categories) > maxWelcomeCategories}
 	for _, category := range categories[:min(len(categories), maxWelcomeCategories)] {
 		row := categoryRow{spaceLabel: categoryLabel(category), Description: category.Description}
-		row.Topics, _ = g.Services.TopicCounts.CountTopics(row.Slug)
+		row.Topics, _ = g.Services.Forum.CountTopics(row.Slug)
 		w.Categories = append(w.Categories, row)
 	}
 	return w

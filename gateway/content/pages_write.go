@@ -119,7 +119,7 @@ func (g *Handlers) showNewPost(c *edge.Call, status int, in postInput, f *web.Fo
 		Title:   in.Title,
 		Text:    in.Body,
 		Tags:    joinTags(in.Tags),
-		Format:  c.PageTextFormat(),
+		Format:  domain.Markdown,
 		Preview: seen,
 		Images:  newImageFields(c, in.Images),
 	}
@@ -154,7 +154,7 @@ func (g *Handlers) NewPost(c *edge.Call, f *edge.Form) (err error) {
 	in := postInput{
 		Title:  f.Get("title"),
 		Body:   f.Get("body"),
-		Format: c.PageTextFormat(),
+		Format: domain.Markdown,
 		Tags:   api.SplitTags(f.Get("tags")),
 	}
 	in.Space, in.Category = parsePlaceKey(f.Get("space"))
@@ -190,7 +190,7 @@ func (g *Handlers) NewComment(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	in := commentInput{Text: f.Get("text"), Format: c.PageTextFormat()}
+	in := commentInput{Text: f.Get("text"), Format: domain.Markdown}
 	if in.Parent, err = f.ID("parent"); err != nil {
 		return err
 	}
@@ -480,8 +480,7 @@ func (w *editorView) checkComment(m *domain.Comment, images *api.AttachmentRefs)
 	return cmp.Or(err, w.checkReason())
 }
 
-// mentionsURL returns the URL that suggests members to mention, to which a composer appends the typed prefix. It is
-// empty while the cluster has no handles.
+// mentionsURL returns the URL that suggests members to mention, to which a composer appends the typed prefix.
 func (g *Handlers) mentionsURL(c *edge.Call) string {
 	if post, err := c.ID("post"); err == nil {
 		return "/api/posts/" + post.String() + "/mentions?q="

@@ -69,7 +69,7 @@ func (g *Handlers) publish(c *edge.Call, in *postInput) (domain.Created, error) 
 		return domain.Created{}, err
 	}
 	tags, err := parseTags(in.Tags)
-	if err = cmp.Or(err, c.CheckTextFormat(in.Format)); err != nil {
+	if err != nil {
 		return domain.Created{}, err
 	}
 	in.Tags = tags.List()

@@ -76,7 +76,7 @@ func (g *Handlers) verifyQuotes(c *edge.Call, m *domain.Comment, text string,
 // verifyEditedQuotes restores the hidden quotes in an edit of a resolved comment, and verifies all its quotes. A
 // verified quote of the published revision stays verified, whatever has happened to its source.
 func (g *Handlers) verifyEditedQuotes(c *edge.Call, m *domain.Comment, cmd *domain.EditComment) error {
-	if g.Services.Quotes == nil || !markdown.MayQuote(m.Format, m.Text) {
+	if !markdown.MayQuote(m.Format, m.Text) {
 		cmd.Quotes, cmd.Attributions = g.verifyQuotes(c, m, cmd.Text, earlierQuotes{})
 		return nil
 	}

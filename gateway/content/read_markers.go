@@ -22,11 +22,7 @@ const markParameter = "read"
 // marksPage reports whether a request for a page marks all of its comments as read. A graphical browser reports what was
 // on screen instead, or, without scripts, loads an image with markParameter. Every such browser calls itself Mozilla.
 func marksPage(c *edge.Call) bool {
-	args := c.QueryArgs()
-	if args.Has("background") { // an earlier release's live update in a hidden tab
-		return false
-	}
-	return args.Has(markParameter) || !bytes.HasPrefix(c.UserAgent(), []byte("Mozilla/"))
+	return c.QueryArgs().Has(markParameter) || !bytes.HasPrefix(c.UserAgent(), []byte("Mozilla/"))
 }
 
 // MarkSeenForm marks a topic as opened, and the comments that were on screen as read.
@@ -164,7 +160,7 @@ func answerMarker(c *edge.Call, upTo time.Time, move func(domain.Meta) (domain.P
 		return domain.InvalidField("upTo", "Provide the timestamp up to which the content was read.")
 	}
 	meta, err := c.Meta()
-	if err := err; err != nil {
+	if err != nil {
 		return err
 	}
 	pos, err := move(meta)

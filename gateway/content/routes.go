@@ -12,8 +12,6 @@ func (g *Handlers) apiRoutes() []edge.Route {
 	return []edge.Route{
 		{Method: "POST", Pattern: "/api/posts", Handler: g.CreatePost, Access: edge.User, Where: edge.Anywhere,
 			Scope: domain.ScopeWrite, Publishes: true},
-		{Method: "GET", Pattern: "/api/posts", Handler: g.ListFeed, Access: edge.Anyone, Where: edge.InQuery,
-			Scope: domain.ScopeRead, ReadModel: true, DeprecatedSince: edge.DuplicatesDeprecated()},
 		{Method: "GET", Pattern: "/api/posts/{post}", Handler: g.GetPost, Access: edge.Anyone, Scope: domain.ScopeRead},
 		{Method: "PATCH", Pattern: "/api/posts/{post}", Handler: g.EditPost, Access: edge.User,
 			Scope: domain.ScopeWrite, Publishes: true, Audit: "post.edit"},

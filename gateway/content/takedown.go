@@ -1,8 +1,6 @@
 package content
 
 import (
-	"fmt"
-
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
@@ -54,58 +52,4 @@ func citeRemoval(c *edge.Call, cmd *domain.DeleteItem) error {
 		cmd.Policy, err = c.Cite(c.Slug(), id, &cmd.Reason)
 	}
 	return err
-}
-
-// takeDown removes another user's item while the cluster may have nodes older than [domain.RemovalFormat], which would
-// delete it silently. The moderator reports the item and immediately rejects it, so the author sees the reason and can
-// appeal. The published revision is rejected first, and then any newer one. Retries are idempotent.
-func (g *Handlers) takeDown(c *edge.Call, cmd *domain.DeleteItem, item *domain.Content,
-	t domain.OpenTicket) (pos domain.Position, err error) {
-	if !item.Matches(cmd.IfMatch) {
-		return pos, domain.Errorf(domain.Precondition, "This content has changed since you loaded it.")
-	}
-	if err := domain.CheckReason(cmd.Reason); err != nil {
-		return pos, err
-	}
-	if item.ShownRev != 0 && item.ShownRev != item.Rev {
-		if pos, err = g.reject(c, cmd, t, item.ShownRev); err != nil {
-			return pos, err
-		}
-	}
-	if item.Status == domain.Rejected {
-		return pos, nil
-	}
-	return g.reject(c, cmd, t, item.Rev)
-}
-
-// reject opens a report about a revision in the moderator's name, and decides it as rejected.
-func (g *Handlers) reject(c *edge.Call, cmd *domain.DeleteItem, t domain.OpenTicket, rev uint32) (
-	domain.Position, error) {
-	step := func(name string) domain.Meta {
-		m := cmd.Meta
-		m.ID = domain.KeyCommandID(cmd.By.ID, name, fmt.Sprintf("%x/%d", cmd.Meta.ID, rev))
-		return m
-	}
-	t.Meta = step("report")
-	t.By = cmd.By
-	t.Kind = domain.TicketReport
-	t.Subject = cmd.ID
-	t.Rev = rev
-	t.ID = c.NewID(t.Author.Slot(), t.Meta)
-	if t.Text = cmd.Reason; t.Text == "" {
-		t.Text = "Removed by a moderator."
-	}
-	opened, err := g.Services.Tickets.OpenTicket(c.Context(), t)
-	if err != nil {
-		return domain.Position{}, err
-	}
-	done, err := g.Services.Tickets.DecideTicket(c.Context(), domain.DecideTicket{
-		Meta:    step("take down"),
-		By:      cmd.By,
-		ID:      opened.Ticket.ID,
-		Outcome: domain.OutcomeReject,
-		Note:    cmd.Reason,
-		IfMatch: domain.AnyMatch,
-	})
-	return done.Position, err
 }

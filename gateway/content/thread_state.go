@@ -58,11 +58,8 @@ func (g *Handlers) changeThread(c *edge.Call, id domain.ID, action domain.Thread
 	return post, pos, g.releaseMerged(c, thread, action)
 }
 
-// itemState reads an item's likes and its thread's state from their owner. Before format 6 there are none.
+// itemState reads an item's likes and its thread's state from their owner.
 func (g *Handlers) itemState(ctx context.Context, c *edge.Call, post, item domain.ID) (domain.ItemState, error) {
-	if g.Services.ThreadState == nil {
-		return domain.ItemState{}, nil
-	}
 	state, err := g.Services.ThreadState.ItemState(ctx, post, item, c.Viewer().ID)
 	return state, domain.Wrap("gateway.itemState", err)
 }

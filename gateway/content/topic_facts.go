@@ -8,13 +8,13 @@ import (
 )
 
 // topicFacts tells rules about the topic of an author's item. post is the item itself, or the post that stores the
-// comment. The result is nil before format 10, and for a missing post, which the item's command then reports.
+// comment. The result is nil for a missing post, which the item's command then reports.
 func (g *Handlers) topicFacts(ctx context.Context, post, author domain.ID) (*domain.TopicFacts, error) {
 	topic, found, err := g.postForRules(ctx, g.ThreadOf(post).Root)
 	if !found {
 		return nil, err
 	}
-	return topic.FactsFor(post, author, g.DeletedCategories()).Dated(&topic, g.Format()), nil
+	return topic.FactsFor(post, author, g.DeletedCategories()).Dated(&topic), nil
 }
 
 // editedPostTopic returns the value of [domain.EditPost.Topic]. It is nil if the post surely has all the facts.
@@ -39,10 +39,8 @@ func (g *Handlers) editedPostTopic(ctx context.Context, id domain.ID, category *
 // postForRules reads a post without an access check. This node's read model has nearly every published post, so only
 // comments on a very new or an unpublished topic cost a request to the posts service.
 func (g *Handlers) postForRules(ctx context.Context, id domain.ID) (_ domain.Post, found bool, _ error) {
-	if posts, ok := g.Services.Query.(publishedPosts); ok {
-		if post, published := posts.PublishedPost(id); published {
-			return post, true, nil
-		}
+	if post, published := g.Services.Query.PublishedPost(id); published {
+		return post, true, nil
 	}
 
 	post, err := g.Services.Posts.Post(ctx, id)

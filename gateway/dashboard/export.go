@@ -152,7 +152,7 @@ func (g *Handlers) exportItems(c *edge.Call, out *personalData) error {
 	err := eachPage(func(p domain.Page) (string, error) {
 		found, err := g.ownPosts(c, 0, p)
 		for i := range found.Posts {
-			if quotes := g.Services.ExportQuotes; quotes != nil {
+			if quotes := g.Services.Quotes; quotes != nil {
 				if err := quotes.ConfirmPostQuotes(&found.Posts[i].Post); err != nil {
 					return "", err
 				}
@@ -172,7 +172,7 @@ func (g *Handlers) exportItems(c *edge.Call, out *personalData) error {
 	return eachPage(func(p domain.Page) (string, error) {
 		own, next, err := g.ownComments(c, 0, p)
 		for i := range own {
-			if quotes := g.Services.ExportQuotes; quotes != nil {
+			if quotes := g.Services.Quotes; quotes != nil {
 				if err := quotes.ConfirmCommentQuotes(&own[i].Comment); err != nil {
 					return "", err
 				}

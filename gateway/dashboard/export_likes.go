@@ -16,9 +16,6 @@ type exportedLike struct {
 
 // exportLikes adds the user's likes.
 func (g *Handlers) exportLikes(c *edge.Call, out *personalData) error {
-	if g.Services.Likes == nil {
-		return nil
-	}
 	return eachPage(func(p domain.Page) (string, error) {
 		page, err := g.Services.Likes.UserLikes(c.Context(), c.Caller.User, p)
 		for _, l := range page.Likes {

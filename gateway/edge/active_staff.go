@@ -47,7 +47,7 @@ func signsIn(u *domain.User) bool {
 // IsBannedIn reports whether a user is banned from a space or from the server.
 func (g *Edge) IsBannedIn(ctx context.Context, u *domain.User, space string) (bool, error) {
 	now := g.Now()
-	if suspended := u.Suspension.Active(now); suspended || g.Services.SanctionLists == nil {
+	if suspended := u.Suspension.Active(now); suspended {
 		return suspended, nil
 	}
 

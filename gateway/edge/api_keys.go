@@ -22,6 +22,9 @@ type Programs interface {
 	// KeyOf looks up a key by the digest of its secret and records the use. It returns NotFound for an unknown key. It
 	// runs on every request with an API key, so it answers from local state whenever possible.
 	KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error)
+
+	// CachedKey returns an API key as this node last read it, without waiting for a leader.
+	CachedKey(text domain.Digest) (domain.APIKey, bool)
 }
 
 // ForKey marks a request that authenticated with an API key instead of a signed token.
@@ -192,19 +195,12 @@ func (g *Edge) checkKeyActive(ctx context.Context, key domain.Digest) error {
 	return errSessionOver
 }
 
-// A keyCache returns API keys as this node last read them, without waiting for a leader.
-type keyCache interface {
-	CachedKey(text domain.Digest) (domain.APIKey, bool)
-}
-
 // presentsKey reports whether a header alone shows a key with one of the scopes: an early hint for limits, not
 // a permission. It prefers the cache, because it runs before the request's own timeout is known.
 func (g *Edge) presentsKey(text []byte, scopes domain.Scopes) bool {
-	if cache, ok := g.Services.Programs.(keyCache); ok {
-		hash, _ := domain.HashKey(string(text))
-		if k, found := cache.CachedKey(hash); found {
-			return k.Scopes&scopes != 0 && !k.Over(g.Now())
-		}
+	hash, _ := domain.HashKey(string(text))
+	if k, found := g.Services.Programs.CachedKey(hash); found {
+		return k.Scopes&scopes != 0 && !k.Over(g.Now())
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()

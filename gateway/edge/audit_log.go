@@ -28,7 +28,7 @@ type auditDraft struct {
 // beginAudit makes the commands of an authenticated request carry its route's audit record.
 func (c *Call) beginAudit() error {
 	action := c.Route.Audit
-	if action == "" || action == NotAudited || c.Edge.Services.Audit == nil {
+	if action == "" || action == NotAudited {
 		return nil
 	}
 	if c.Route.Access == User && c.Route.Where != Anywhere && !c.Caller.Roles.Moderates() {

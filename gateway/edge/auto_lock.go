@@ -6,8 +6,6 @@ import "ticketing/domain"
 func (c *Call) AutoLockDays(slug string) int {
 	services := &c.Edge.Services
 	switch {
-	case services.Site == nil:
-		return 0
 	case slug == c.Slug():
 		return services.Site.Site().AutoLockDaysIn(c.Space)
 	case slug != domain.FirstSpace:
@@ -25,8 +23,5 @@ func (c *Call) ApplyAutoLock(p *domain.Post) {
 
 // ThreadOf returns the thread that a post is part of, according to this node's read model.
 func (g *Edge) ThreadOf(post domain.ID) domain.Thread {
-	if g.Services.Pages == nil {
-		return domain.Thread{Root: post}
-	}
 	return g.Services.Pages.ThreadOf(post)
 }

@@ -12,7 +12,7 @@ func (c *Call) EvadesReadingBan(email string) (bool, error) {
 	const op = "gateway.EvadesReadingBan"
 	g := c.Edge
 	settings := g.SignUpSettings()
-	if email == "" || !g.Private() || !g.HasAuthorLinks() || settings.NoLinkHolds {
+	if email == "" || !g.Private() || settings.NoLinkHolds {
 		return false, nil
 	}
 

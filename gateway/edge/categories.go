@@ -26,10 +26,6 @@ type coloredCategories struct {
 // Categories lists the categories of the main forum in display order, each with a color. The caller must not modify
 // the list.
 func (g *Edge) Categories() domain.Categories {
-	if g.Services.Site == nil {
-		return nil
-	}
-
 	site := g.Services.Site.Site()
 	cached := g.categories.Load()
 	if cached == nil || cached.site != site {
@@ -41,9 +37,6 @@ func (g *Edge) Categories() domain.Categories {
 
 // DeletedCategories lists the deleted categories that topics may still name. The caller must not modify the list.
 func (g *Edge) DeletedCategories() domain.Categories {
-	if g.Services.Site == nil {
-		return nil
-	}
 	return g.Services.Site.Site().DeletedCategories
 }
 
@@ -71,7 +64,7 @@ func (c *Call) CategoryInQuery() (domain.Category, error) {
 	if err != nil || slug == "" {
 		return domain.Category{}, err
 	}
-	if err := domain.CheckCategoryIn(slug, c.Slug(), domain.Format9); err != nil {
+	if err := domain.CheckCategoryIn(slug, c.Slug()); err != nil {
 		return domain.Category{}, err
 	}
 	return c.Category(slug)

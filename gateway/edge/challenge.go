@@ -49,12 +49,9 @@ type Spending struct {
 	spent []domain.Spend
 }
 
-// Take reports whether the request may have one use. It always may while the cluster cannot count uses.
+// Take reports whether the request may have one use.
 func (s *Spending) Take(what domain.Spend) (bool, error) {
 	g := s.Call.Edge
-	if g.Services.SignUps == nil {
-		return true, nil
-	}
 	what.Holder = domain.Hash64(s.Meta.ID[:])
 	result, err := g.Services.SignUps.Spend(domain.WithoutAudit(s.Call.Context()), what)
 	if result == domain.SpentNow {

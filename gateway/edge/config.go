@@ -47,144 +47,14 @@ type Cluster interface {
 	// Redeliver delivers a dead letter again. It fails with Conflict if processing still fails, or with NotFound or
 	// Forbidden.
 	Redeliver(ctx context.Context, c domain.Redeliver) error
-}
 
-// A TopicCounter counts the topics that the readers of a space see, and the published comments in them.
-type TopicCounter interface {
-	CountTopics(space string) (topics, comments uint64)
-}
+	// VerifyShard starts a comparison, or reports on the one that q.ID names. It returns within seconds, so the caller
+	// repeats it with the result's ID, on any node, while the state is [VerificationRunning]. An unknown shard is NotFound.
+	VerifyShard(ctx context.Context, q domain.VerifyShard) (domain.ShardVerification, error)
 
-// Services are the backends that handlers call.
-type Services struct {
-	Users        domain.UserService
-	Posts        domain.PostService
-	Comments     domain.CommentService
-	Moderation   domain.ModerationService
-	Tickets      domain.TicketService
-	Queue        domain.QueueQuery     // nil: urgent and overdue tickets are not counted
-	HoldCauses   domain.HoldCauseQuery // nil: the queue offers no filter by cause
-	Plugins      domain.PluginService
-	Query        domain.QueryService
-	Mail         Mailer  // nil: email is not configured
-	Setup        Setup   // nil: there is no first-run setup
-	Cluster      Cluster // nil: there is no cluster administration
-	Backups      Backups // nil: backups are unavailable
-	Backtests    domain.BacktestService
-	Previews     domain.RulePreviewService
-	RuleTester   RuleTester   // nil: comments cannot be tried
-	Backtester   Backtester   // nil: pages save changes without a backtest
-	ListMatcher  ListMatcher  // nil: a list's backtest names no entries
-	RuleDebugger RuleDebugger // nil: decisions cannot become tests
-	Scripts      domain.ScriptService
-	Drafts       domain.DraftService // nil: no rule speaks before sending
-	Logos        domain.LogoSource
-	Sitemap      domain.SitemapQuery
-	Imports      domain.ImportService
-	Scorer       Scorer  // nil: the Perspective API is unavailable
-	Locator      Locator // nil: personal information has no places
-
-	Positions PositionWaiter // nil: reads wait only for Query
-
-	Quotes domain.QuoteQuery // nil: quotes are shown as they were written
-
-	Investigations domain.InvestigationService
-	Deployments    domain.DeploymentService
-
-	ImageDecoder domain.ImageDecoder
-	ImageMatcher domain.ImageMatcher
-	HashLists    domain.HashListService
-	Images       domain.ImageService
-
-	ImportUndoer domain.ImportUndoer
-	Verifier     domain.ReplicaVerifier
-	Replication  domain.ReplicationService
-	Replies      StoredReplies
-	Jobs         domain.JobGuard
-	Checks       domain.HealthService // nil: there are no health checks
-	DeviceGrants domain.DeviceGrantService
-
-	Explanations domain.ExplanationService
-
-	Quality domain.QualityService // nil: there is no quality sampling
-
-	Audit domain.AuditService // nil: staff actions are not recorded
-
-	SpamTrainer SpamTrainer
-	Tuner       Tuner
-	Learning    domain.LearningService
-	Factors     domain.FactorService // nil: there are no second factors
-	Forum       domain.ForumQuery
-	TopicCounts TopicCounter
-	ReadMarkers domain.ReadMarkerService
-	Suggestions Suggestions
-	Spaces      domain.SpaceService
-	ThreadState domain.ThreadStateService
-	Likes       domain.LikeQuery
-	Site        domain.SiteService // nil: there are no site settings
-	Programs    Programs
-	Apps        Apps
-	Webhooks    domain.WebhookService
-	RuleEditor  domain.RuleEditor
-	Raids       Raids
-	Models      domain.ModelService
-	LocalModel  LocalModel // may be nil
-
-	ModelEstimator ModelEstimator // nil: past calls cannot be counted
-
-	Policies domain.PolicyService // nil: policies cannot be edited
-	Strikes  domain.StrikeService // nil: there are no strikes and no statements of reasons
-
-	Passkeys         domain.PasskeyService  // nil: there are no passkeys
-	Identities       domain.IdentityService // nil: there is no OpenID Connect
-	MembershipMapper domain.MembershipMapper
-
-	Exports       domain.ExportSource // nil: exports are unavailable
-	ExportQuotes  ExportQuotes
-	SpaceDeletion domain.SpaceDeletionService
-	External      domain.ExternalContentService
-
-	CallerDecisions domain.CallerDecisionService
-	Trials          domain.TrialService
-
-	AccountDeleter   AccountDeleter         // nil: only owners can delete accounts
-	ContentEraser    ContentEraser          // nil: the content of deleted accounts cannot be deleted
-	AccountRestorer  domain.AccountRestorer // nil: imports work as in format 6, and SanctionRestorer is nil too
-	SanctionRestorer domain.SanctionRestorer
-	SignUpRestorer   domain.SignUpRestorer
-
-	Sanctions     domain.SanctionService // nil: there are no sanctions, and SanctionLists is nil too
-	SanctionLists domain.SanctionQuery
-
-	Follows           domain.FollowQuery // nil: there are no follows and no email settings
-	Notifications     domain.NotificationService
-	NotificationQueue domain.NotificationQueue // nil: notifications are not emailed
-	Pages             domain.PageLinkQuery     // nil: threads cannot be embedded, and PageLinks is nil too
-	PageLinks         domain.PageLinkService
-	HiddenThreads     domain.HiddenThreadService
-
-	Profiles     domain.ProfileQuery // nil: there are no profiles, and ProfileEdits is nil too
-	ProfileEdits domain.ProfileService
-	Pictures     domain.PictureService
-	Bios         domain.BioService       // nil: profiles have no bio
-	Promotions   domain.PromotionService // nil: new moderators get only an email
-
-	SignUps domain.SignUpService      // nil: there are no invitations and no cluster-wide limits
-	Notices domain.LegalNoticeService // nil: there are no legal notices
-	Totals  domain.TotalsSource       // nil: there are no transparency reports
-	// The next four are nil together.
-	AuthorNotes domain.AuthorNoteService
-	AuthorLinks domain.AuthorLinkService
-	LinkLists   domain.AuthorLinkQuery
-	NetworkKeys domain.NetworkKeySource
-
-	AuthorLabels domain.AuthorLabelService // nil: there are no author labels
-}
-
-// Raids changes raid tickets.
-type Raids interface {
-	// SeparateCopy takes one copy out of an open raid ticket. The copy stays held, and gets a ticket of its own.
-	SeparateCopy(ctx context.Context, m domain.Meta, by domain.Principal, ticket, subject domain.ID) (
-		domain.TicketChange, error)
+	// RaiseReplication fails with Invalid unless the number is 1, 3 or 5, with Forbidden unless an operator asks, and
+	// with Conflict if the number is below the current one.
+	RaiseReplication(ctx context.Context, c domain.RaiseReplication) error
 }
 
 // Suggestions stores the scores that Perspective API clients suggest for texts.
@@ -220,18 +90,6 @@ type ModelEstimator interface {
 		since time.Time) (calls []time.Time, from time.Time, err error)
 }
 
-// LocalModel serves the requests that wait for the model inside the server. Its methods return before the context's
-// deadline.
-type LocalModel interface {
-	// CompleteChecks replaces each verdict that has a ModelCheck with the final one.
-	CompleteChecks(ctx context.Context, texts []domain.JudgeText, verdicts []domain.Verdict)
-	// LocalSettings returns nil unless this node has the model and it is enabled.
-	LocalSettings(ctx context.Context) (settings *domain.ModelSettings, languages []string)
-	// ScoreLocally returns all labels of each text, or one of the values of [domain.ModelAnswer.Failure].
-	ScoreLocally(ctx context.Context, settings *domain.ModelSettings, language string,
-		texts []string) (all []domain.RuleOutcome, failure string)
-}
-
 // Keys provides the cluster's secrets, which are the same on every node. Its methods are on the hot path and must be
 // safe for concurrent use.
 type Keys interface {
@@ -246,8 +104,11 @@ type Keys interface {
 	// expired. Rotate is Forbidden for non-operators.
 	Rotate(ctx context.Context, by domain.Principal, m domain.Meta) (kid string, err error)
 	// Secret returns the 32-byte master secret from which other keys, such as the cursor key, are derived. A restore
-	// may replace it. Keys that also implement [domain.RestoredKeySource] keep the durable keys in that case.
+	// may replace it. RestoredKey keeps the durable keys in that case.
 	Secret() []byte
+
+	// RestoredKey returns nil if the key is derived from the cluster's own secret.
+	RestoredKey(name domain.DurableKey) []byte
 }
 
 // Health reports this node's readiness and replication state.
@@ -262,6 +123,13 @@ type Health interface {
 	HearsOf(user domain.ID) bool
 	// Format returns the cluster format as known to this node.
 	Format() int
+	// Reevaluating reports whether the cluster is still re-evaluating Markdown that release 916abab approved without
+	// seeing all of it.
+	Reevaluating() bool
+
+	// HasQuorum reports whether the node has reached a majority within the last few seconds, and no broken link or
+	// slow disk has made it give up its shards. It must not block.
+	HasQuorum() bool
 }
 
 // Config holds the gateway's listener settings and limits. Zero values select the defaults.
@@ -368,12 +236,11 @@ type PublicKey struct {
 
 // Mailer sends email.
 type Mailer interface {
-	// Send returns once the mail server has accepted the message. Only Unavailable errors are worth retrying. to must
-	// be normalized by [domain.NormalizeEmail].
-	Send(ctx context.Context, to, subject, text string) error
-	// SendOnce is Send with at-most-once delivery. It calls begin once the mail server is reachable. If begin fails,
-	// SendOnce sends nothing and returns that error. Unavailable guarantees that the message was not accepted.
-	SendOnce(ctx context.Context, to, subject, text string, begin func() error) error
+	// SendMessage returns once the mail server has accepted the message, which it sends at most once. It calls begin
+	// when the mail server is reachable. If begin fails, it sends nothing and returns that error. Only Unavailable is
+	// worth retrying, and guarantees that the message was not accepted. m.To must be normalized by
+	// [domain.NormalizeEmail].
+	SendMessage(ctx context.Context, m domain.EmailMessage, begin func() error) error
 }
 
 // Setup creates the first operator with a one-time token that the server prints at startup.
@@ -383,11 +250,4 @@ type Setup interface {
 	// Claim creates the operator account that c describes. It is Forbidden unless Open(token), and Conflict if the
 	// email address is taken. It succeeds only once per cluster.
 	Claim(ctx context.Context, token string, c domain.SignUp) (domain.User, error)
-}
-
-// ExportQuotes completes resolved items for an export. Pages hide a quote while its evidence cannot be read, which in
-// an export would lose it for good. The methods restore such quotes, or return Unavailable.
-type ExportQuotes interface {
-	ConfirmPostQuotes(p *domain.Post) error
-	ConfirmCommentQuotes(c *domain.Comment) error
 }

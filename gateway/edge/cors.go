@@ -17,7 +17,7 @@ var (
 
 	corsAlways = []struct{ name, value []byte }{
 		{[]byte("Access-Control-Expose-Headers"), []byte("ETag, Location, Position, Retry-After, RateLimit, " +
-			"RateLimit-Policy, Stale, Ignored-Parameters, Deprecation, Link, WWW-Authenticate, X-Request-Id, " +
+			"RateLimit-Policy, Stale, Ignored-Parameters, Link, WWW-Authenticate, X-Request-Id, " +
 			"Content-Disposition")},
 		{[]byte("Cross-Origin-Resource-Policy"), []byte("cross-origin")},
 	}

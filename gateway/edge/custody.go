@@ -87,7 +87,7 @@ func (g *Edge) holderAccount(ctx context.Context, id domain.ID) (domain.User, er
 	if cached, ok := g.holders.Load(id); ok {
 		known := cached.(*knownHolder)
 		_, changed := g.marks.standing(&Identity{User: id, known: known.asked})
-		if !changed && g.Now().Sub(known.asked).Abs() < TokenLife && (g.health == nil || g.health.HearsOf(id)) {
+		if !changed && g.Now().Sub(known.asked).Abs() < TokenLife && g.health.HearsOf(id) {
 			return known.user, nil
 		}
 	}

@@ -11,7 +11,7 @@ var draftChecks = quota{"drafts", 60, time.Minute}
 
 // HasMarkedRules reports whether a rule speaks before sending in a space. Nil is the default space.
 func (g *Edge) HasMarkedRules(space *domain.Space) bool {
-	return g.Services.Drafts != nil && g.Services.Drafts.HasMarkedRules(space)
+	return g.Services.Drafts.HasMarkedRules(space)
 }
 
 // ChargeDraftCheck counts a check against the caller's limit.

@@ -4,10 +4,8 @@ import "ticketing/domain"
 
 // DurableKey returns a key that stays the same after any restore.
 func DurableKey(k Keys, name domain.DurableKey) []byte {
-	if source, ok := k.(domain.RestoredKeySource); ok {
-		if key := source.RestoredKey(name); key != nil {
-			return key
-		}
+	if key := k.RestoredKey(name); key != nil {
+		return key
 	}
 	return Derive(k.Secret(), string(name))
 }

@@ -48,9 +48,6 @@ func (c *Call) EmbeddedSpace(slug, origin string) (*domain.Space, error) {
 	g := c.Edge
 	var space *domain.Space
 	if slug != domain.FirstSpace {
-		if !g.hasSpaces() {
-			return nil, errNotEmbedded
-		}
 		found, err := g.Services.Spaces.Space(c.Context(), slug)
 		if err != nil && domain.KindOf(err) != domain.NotFound {
 			return nil, domain.Wrap("gateway.EmbeddedSpace", err)

@@ -14,9 +14,6 @@ func SlugOf(name string) string {
 	return name
 }
 
-// CanFollowSpaces reports whether the cluster can store follows of spaces.
-func (g *Edge) CanFollowSpaces() bool { return g.CanFollow() }
-
 // FollowsSpace reports whether a list of follows includes a space.
 func FollowsSpace(follows []domain.Follow, slug string) bool {
 	return slices.ContainsFunc(follows, func(f domain.Follow) bool { return f.OfSpace() && f.Space == slug })
@@ -51,12 +48,9 @@ func (c *Call) UnfollowSpace(slug string) error {
 }
 
 // FollowOwnSite makes the caller follow the space of a site that they have added, and turns on immediate emails about
-// its new and held content. It does nothing if the cluster cannot store that.
+// its new and held content.
 func (c *Call) FollowOwnSite(slug string) error {
 	const op = "gateway.FollowOwnSite"
-	if !c.Edge.CanFollowSpaces() {
-		return nil
-	}
 
 	// The request's idempotency key belongs to the command that added the site. Both of these are idempotent.
 	notifications := c.Edge.Services.Notifications

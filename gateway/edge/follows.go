@@ -5,13 +5,10 @@ import (
 	"ticketing/domain"
 )
 
-// CanFollow reports whether the cluster can store follows. Pages hide their controls otherwise.
-func (g *Edge) CanFollow() bool { return g.Services.Follows != nil }
-
 // Follows lists the threads that the caller follows, oldest follow first. It includes threads that the caller can no
 // longer read, and is empty for visitors.
 func (c *Call) Follows() ([]domain.Follow, error) {
-	if c.Caller == nil || !c.Edge.CanFollow() {
+	if c.Caller == nil {
 		return nil, nil
 	}
 	follows, err := c.Edge.Services.Follows.Follows(c.Context(), c.Caller.User)

@@ -7,7 +7,7 @@ import (
 )
 
 // Decline records that the owner of an address's mailbox wants no requests to confirm it for a guest. That lasts for
-// [domain.DeclineLife], is stored only as a keyed hash, and needs [domain.Format11].
+// [domain.DeclineLife], and is stored only as a keyed hash.
 func (g *Edge) Decline(ctx context.Context, address string) error {
 	_, err := g.Services.SignUps.Spend(ctx, g.declineQuota(address, 1))
 	return err

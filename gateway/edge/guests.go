@@ -94,8 +94,5 @@ func (c *Call) MayLike() bool { return c.Caller != nil && (!c.Caller.Guest || c.
 
 // GuestEmail returns a guest's address for replies, or the zero value.
 func (g *Edge) GuestEmail(ctx context.Context, guest domain.ID) (domain.GuestEmail, error) {
-	if g.Services.Notifications == nil {
-		return domain.GuestEmail{}, nil
-	}
 	return g.Services.Notifications.GuestEmail(ctx, guest)
 }

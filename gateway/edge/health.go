@@ -8,25 +8,13 @@ func (g *Edge) Healthz(c *Call) error { return c.Reply(200, map[string]bool{"ok"
 // Readyz serves the readiness check, which fails while the node is draining.
 func (g *Edge) Readyz(c *Call) error { return g.replyReadiness(c, true) }
 
-// A clusterMember is a [Health] that can lose contact with the majority of its cluster.
-type clusterMember interface {
-	// HasQuorum reports whether the node has reached a majority within the last few seconds, and no broken link or
-	// slow disk has made it give up its shards. It must not block.
-	HasQuorum() bool
-}
-
 // Quorumz serves the check for load balancers, which passes if the node is ready and reaches a majority.
 func (g *Edge) Quorumz(c *Call) error {
-	member, ok := g.health.(clusterMember)
-	return g.replyReadiness(c, !ok || member.HasQuorum())
+	return g.replyReadiness(c, g.health.HasQuorum())
 }
 
 func (g *Edge) replyReadiness(c *Call, connected bool) error {
-	ok := true
-	detail := any(nil)
-	if g.health != nil {
-		ok, detail = g.health.Ready()
-	}
+	ok, detail := g.health.Ready()
 	ok = ok && connected && !g.draining.Load()
 	status := http.StatusOK
 	if !ok {

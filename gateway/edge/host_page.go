@@ -53,10 +53,6 @@ type hostPage struct {
 // hostPageOf finds the page of a post's thread on one of its space's sites. If the page has moved, that is the one that
 // was linked last. Callers have a fallback, so an error counts as no page.
 func (g *Edge) hostPageOf(ctx context.Context, post domain.ID) (p hostPage, found bool) {
-	if g.Services.Pages == nil {
-		return p, false
-	}
-
 	root := g.Services.Pages.MergedInto(post)
 	var links []domain.PageLink
 	for _, thread := range slices.Compact([]domain.ID{post, root}) {

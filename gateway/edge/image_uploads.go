@@ -16,13 +16,13 @@ func (g *Edge) ImageUploads(space *domain.Space) bool {
 	if space != nil && space.Slug != domain.FirstSpace && !space.InheritImageUploads {
 		return space.ImageUploads
 	}
-	return g.Services.Site != nil && g.Services.Site.Site().ImageUploads
+	return g.Services.Site.Site().ImageUploads
 }
 
 // CheckImageUploads returns Forbidden unless the caller can upload images in a space. Nil is the default space.
 func (c *Call) CheckImageUploads(space *domain.Space) error {
 	switch {
-	case c.Edge.Services.Images == nil || !c.Edge.ImageUploads(space):
+	case !c.Edge.ImageUploads(space):
 		return domain.Errorf(domain.Forbidden, "Image uploads are turned off here.")
 	case c.Caller == nil || c.Caller.Guest:
 		return errGuest
@@ -42,9 +42,6 @@ func (c *Call) CheckImageSetting(to *bool, space *domain.Space) error {
 	}
 	if !*to || c.Edge.ImageUploads(space) {
 		return nil
-	}
-	if c.Edge.Services.Images == nil {
-		return domain.InvalidField("imageUploads", "This server cannot store images.")
 	}
 	if err := c.Edge.Services.Images.CanStoreImages(); err != nil {
 		return domain.InvalidField("imageUploads", "%s", Sentence(err))
@@ -75,7 +72,7 @@ func (c *Call) StoreImage(meta domain.Meta, file []byte, use domain.ImageUse) (d
 		Owner:       c.Caller.User,
 		Space:       c.Slug(),
 		Use:         use,
-		Deduplicate: !meta.Fresh && c.Edge.CanReplay(),
+		Deduplicate: !meta.Fresh,
 	})
 	c.cancel()
 	c.ctx, c.cancel = context.WithTimeout(values, c.Route.Timeout)

@@ -8,14 +8,6 @@ import (
 	"ticketing/domain"
 )
 
-// RequireNotices returns an error until the cluster can store legal notices.
-func (c *Call) RequireNotices() error {
-	if c.Edge.Services.Notices == nil {
-		return NotFound()
-	}
-	return nil
-}
-
 // NoticeOf validates a sender's input, and adds its faults to f. See [domain.CheckNotice] for the names of the fields.
 func NoticeOf(f *domain.Fields, from api.NoticeSender, explanation, prefix,
 	explanationField string) domain.LegalNotice {

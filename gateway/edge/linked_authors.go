@@ -154,7 +154,7 @@ func (s *linkSet) has(link domain.AuthorLink) bool {
 // earlier requests. If the read model fails, rules know nothing.
 func (c *Call) CountLinks(s Sighting) domain.LinkCounts {
 	var none domain.LinkCounts
-	if s.Established || !c.Edge.HasAuthorLinks() {
+	if s.Established {
 		return none
 	}
 

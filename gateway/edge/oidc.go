@@ -25,7 +25,7 @@ type ProviderChecker interface {
 
 // HasProviders reports whether any identity provider is set up. It is cheap enough for every request.
 func (g *Edge) HasProviders() bool {
-	return len(g.Config.OIDC.Providers)+len(g.storedOIDC().Providers) > 0 && g.HasIdentities()
+	return len(g.Config.OIDC.Providers)+len(g.storedOIDC().Providers) > 0
 }
 
 // OIDCProvider is an identity provider from the config file or from the site's settings.
@@ -36,15 +36,7 @@ type OIDCProvider struct {
 	Sealed []byte // the encrypted secret of a stored provider
 }
 
-// HasIdentities reports whether the cluster can store linked identities.
-func (g *Edge) HasIdentities() bool {
-	return g.Services.Identities != nil
-}
-
 func (g *Edge) storedOIDC() domain.OIDCSettings {
-	if g.Services.Site == nil {
-		return domain.OIDCSettings{}
-	}
 	return g.Services.Site.Site().OIDC
 }
 
@@ -70,15 +62,12 @@ func (g *Edge) OIDCProvider(name string) *OIDCProvider {
 
 // EnabledOIDCProviders returns the identity providers that users can sign in with.
 func (g *Edge) EnabledOIDCProviders() []OIDCProvider {
-	if !g.HasIdentities() {
-		return nil
-	}
 	return slices.DeleteFunc(g.OIDCProviders(), func(p OIDCProvider) bool { return p.Disabled })
 }
 
 // PasswordSignIn reports whether everyone may sign in and sign up with a password. Operators can always sign in.
 func (g *Edge) PasswordSignIn() bool {
-	return !g.HasIdentities() || (!g.Config.OIDC.PasswordsOff && !g.storedOIDC().PasswordsOff)
+	return !g.Config.OIDC.PasswordsOff && !g.storedOIDC().PasswordsOff
 }
 
 // ProviderDecidesSignUps reports whether only identity providers create accounts, and none of them admits everyone.

@@ -90,9 +90,9 @@ func (g *Edge) presentedAccount(h *fasthttp.RequestHeader, now time.Time) (domai
 		return domain.ID{}, false
 	}
 
-	if cache, ok := g.Services.Programs.(keyCache); ok && use == ForKey {
+	if use == ForKey {
 		hash, _ := domain.HashKey(string(token))
-		key, found := cache.CachedKey(hash)
+		key, found := g.Services.Programs.CachedKey(hash)
 		if !found {
 			return domain.ID{}, false
 		}

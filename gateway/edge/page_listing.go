@@ -68,7 +68,7 @@ func (c *Call) SpaceReader() domain.SpaceReader {
 
 // LeavesOut reports whether a post stands for a page that the lists with this access do not include.
 func (g *Edge) LeavesOut(in domain.SpaceAccess, post domain.ID) bool {
-	return !in.ListsPages() && g.Services.Pages != nil && g.Services.Pages.IsPage(post, in.Pages.Purpose())
+	return !in.ListsPages() && g.Services.Pages.IsPage(post, in.Pages.Purpose())
 }
 
 // IsListedFor reports whether a user's lists include a post, for work that is not part of that user's request.

@@ -25,14 +25,11 @@ func PageAccountEmail(space, host string) string {
 
 // IsPage reports whether a post stands for a page.
 func (g *Edge) IsPage(post domain.ID) bool {
-	return g.Services.Pages != nil && g.Services.Pages.IsPage(post, g.ServerPurpose())
+	return g.Services.Pages.IsPage(post, g.ServerPurpose())
 }
 
 // EachPage calls visit for the pages in some spaces, in no particular order. visit must not read the read model.
 func (g *Edge) EachPage(ctx context.Context, spaces SpaceSet, visit func(*domain.FeedPost)) error {
-	if g.Services.Pages == nil {
-		return nil
-	}
 	return g.Services.Pages.EachPage(ctx, g.ServerPurpose(), func(page *domain.FeedPost) {
 		if spaces.Has(page.Post.Space) {
 			visit(page)
@@ -57,9 +54,7 @@ func (g *Edge) IsPageAccount(ctx context.Context, u *domain.User) bool {
 	}
 
 	var spaces []domain.Space
-	if g.hasSpaces() {
-		spaces, _ = g.Services.Spaces.Spaces(ctx)
-	}
+	spaces, _ = g.Services.Spaces.Spaces(ctx)
 	owns := func(s domain.Space) bool { return u.Email == PageAccountEmail(s.Slug, u.Name) }
 	return owns(domain.Space{}) || slices.ContainsFunc(spaces, owns)
 }

@@ -8,15 +8,11 @@ import (
 
 // Policies returns the policies that are in force in a space. The caller must not modify them.
 func (g *Edge) Policies(space string) *domain.PolicySet {
-	if g.Services.Site == nil {
-		return new(domain.Site).Policies(space)
-	}
 	return g.Services.Site.Site().Policies(space)
 }
 
 // Cite resolves the policy of a report, a decision or a sanction in a space, as [domain.PolicySet.Cite] describes, and
-// prefixes the text with the policy's reason if id names one. Before [domain.Format6] it returns no policy, and refuses
-// an id. An id can also select a [domain.LegalGround].
+// prefixes the text with the policy's reason if id names one. An id can also select a [domain.LegalGround].
 func (c *Call) Cite(space, id string, text *string) (policy domain.PolicyRef, err error) {
 	if category, ok := strings.CutPrefix(id, domain.LegalGroundPrefix); ok {
 		if !strings.HasPrefix(*text, domain.LegalGroundReason) {

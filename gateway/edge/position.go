@@ -95,15 +95,7 @@ func (c *Call) await(value []byte, separator byte) error {
 }
 
 func (g *Edge) waitForEffects(ctx context.Context, positions []domain.Position) error {
-	if g.Services.Positions != nil {
-		return g.Services.Positions.WaitForEffects(ctx, positions)
-	}
-	for _, p := range positions {
-		if err := g.Services.Query.Wait(ctx, p); err != nil {
-			return err
-		}
-	}
-	return nil
+	return g.Services.Positions.WaitForEffects(ctx, positions)
 }
 
 // AwaitVisible waits until this node shows a write of this request, for a handler that reads it back. It gives up
@@ -114,8 +106,8 @@ func (c *Call) AwaitVisible(positions ...domain.Position) {
 	_ = c.Edge.waitForEffects(ctx, positions)
 }
 
-// SetPosition names the request's main write. The pipeline collects the positions of all commands by itself, but can
-// send only this one before format 8.
+// SetPosition names the request's main write. The pipeline collects the positions of all commands by itself, and sends
+// this one only if there are none.
 func (c *Call) SetPosition(p domain.Position) {
 	if p.Service != "" {
 		c.position = p

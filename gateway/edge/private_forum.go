@@ -18,7 +18,7 @@ var (
 
 // Private reports whether only members may read the forum. It is also true while this node cannot know.
 func (g *Edge) Private() bool {
-	return g.Services.Site != nil && (g.CheckSiteConfirmed() != nil || g.Services.Site.Site().Private)
+	return g.CheckSiteConfirmed() != nil || g.Services.Site.Site().Private
 }
 
 // HidesAddresses reports whether a sign-up gets the same response whether or not its address has an account. The answer

@@ -20,18 +20,15 @@ func (c *Call) Byline() domain.Author {
 // Byline sets the current name, handle and Moderator badge of the author of content in a space.
 func (g *Edge) Byline(c *Call, a *domain.Author, space string) {
 	g.NewestName(c, a)
-	if !a.Moderator && space != domain.FirstSpace && g.hasSpaces() {
+	if !a.Moderator && space != domain.FirstSpace {
 		roles, _ := g.Services.Spaces.RolesOf(c.Context(), a.ID) // the response can do without the badge
 		a.Moderator = roles[space].Moderates()
 	}
 }
 
-// HasProfiles reports whether handles, profiles and mutes are available.
-func (g *Edge) HasProfiles() bool { return g.Services.Profiles != nil }
-
 // Mutes returns the accounts that the caller has muted.
 func (c *Call) Mutes() (domain.Mutes, error) {
-	if c.Caller == nil || !c.Edge.HasProfiles() {
+	if c.Caller == nil {
 		return nil, nil
 	}
 	return c.Edge.Services.Profiles.Mutes(c.Context(), c.Caller.User)
@@ -43,7 +40,7 @@ func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
 	g := c.Edge
 	self := c.Self()
 	switch {
-	case u.Removed || !g.HasProfiles():
+	case u.Removed:
 		return false, nil
 	case self != nil && (self.User == u.ID || self.Roles.Moderates()):
 		return true, nil
@@ -74,7 +71,7 @@ func (c *Call) CanSeeProfile(u *domain.User) (bool, error) {
 // RequireName returns the error of an unknown account unless the caller may look up this one's display name by its ID.
 // Names follow the rule for profiles. A deleted account has only a placeholder, which anyone may see.
 func (c *Call) RequireName(u *domain.User) error {
-	if u.Removed || !c.Edge.HasProfiles() || !c.Edge.AnySpace() {
+	if u.Removed || !c.Edge.AnySpace() {
 		return nil
 	}
 	return c.RequireProfile(u)
@@ -101,7 +98,7 @@ func (c *Call) ModeratedSpaces(user domain.ID) ([]domain.Space, error) {
 
 // Bookmarks returns the caller's bookmarks.
 func (c *Call) Bookmarks() (domain.Bookmarks, error) {
-	if c.Caller == nil || c.Edge.Services.Profiles == nil {
+	if c.Caller == nil {
 		return nil, nil
 	}
 	return c.Edge.Services.Profiles.Bookmarks(c.Context(), c.Caller.User)

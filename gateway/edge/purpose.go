@@ -9,16 +9,13 @@ import (
 
 // ServerPurpose returns what the server is for.
 func (g *Edge) ServerPurpose() domain.Purpose {
-	if g.Services.Site == nil {
-		return ""
-	}
 	return g.Services.Site.Site().Purpose
 }
 
 // HasForum reports whether pages show the forum. A server for a blog or for the Moderation API hides it, unless it has
 // topics, categories or a site for a forum.
 func (g *Edge) HasForum(ctx context.Context) bool {
-	if !g.ServerPurpose().StaffThreads() || g.Services.Pages == nil || len(g.Categories()) > 0 {
+	if !g.ServerPurpose().StaffThreads() || len(g.Categories()) > 0 {
 		return true
 	}
 

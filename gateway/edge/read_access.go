@@ -62,9 +62,7 @@ func (g *Edge) bansOf(ctx context.Context, who *Identity) ([]domain.Sanction, er
 func (g *Edge) activeBans(ctx context.Context, who *Identity) (bans []domain.Sanction, err error) {
 	now := g.Now()
 	suspended := now.Before(who.Suspended)
-	if g.Services.SanctionLists != nil {
-		bans, err = g.Services.SanctionLists.AccountSanctions(ctx, who.User, now)
-	}
+	bans, err = g.Services.SanctionLists.AccountSanctions(ctx, who.User, now)
 	bans = slices.DeleteFunc(bans, func(s domain.Sanction) bool {
 		return s.Kind != domain.SanctionBan || isLifted(&s, suspended)
 	})
@@ -125,8 +123,6 @@ func (g *Edge) rolesIn(ctx context.Context, who *Identity, slug string) (*domain
 		return nil, 0, who.errOtherSpace()
 	case slug == domain.FirstSpace:
 		return nil, 0, nil
-	case !g.hasSpaces():
-		return nil, 0, errNoSpace()
 	}
 
 	space, err := g.Services.Spaces.Space(ctx, slug)
@@ -152,7 +148,7 @@ func (id *Identity) in(slug string, roles domain.Roles) *Identity {
 // Spaces lists the spaces that the caller can read, sorted by slug. The default space is not among them.
 func (c *Call) Spaces() ([]domain.Space, error) {
 	roles, err := c.Memberships()
-	if err != nil || !c.Edge.hasSpaces() || c.Excluded() {
+	if err != nil || c.Excluded() {
 		return nil, err
 	}
 
@@ -173,7 +169,7 @@ func (c *Call) Spaces() ([]domain.Space, error) {
 func (c *Call) spacesClosedByBans() (map[string]bool, error) {
 	g := c.Edge
 	bans, err := g.bansOf(c.Context(), c.Self())
-	if err != nil || len(bans) == 0 || !g.hasSpaces() {
+	if err != nil || len(bans) == 0 {
 		return nil, err
 	}
 

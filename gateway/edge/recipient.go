@@ -75,9 +75,3 @@ func (g *Edge) StaffOf(ctx context.Context, space string) (map[domain.ID]domain.
 	}
 	return staff, nil
 }
-
-// MessageMailer is a [Mailer] that can send notification emails. With any other Mailer, the gateway sends none.
-type MessageMailer interface {
-	// SendMessage is [Mailer.SendOnce] with headers for threading and unsubscribing.
-	SendMessage(ctx context.Context, m domain.EmailMessage, begin func() error) error
-}

@@ -16,9 +16,6 @@ type StoredReplies interface {
 	UploadReply(ctx context.Context, owner domain.ID, m domain.Meta) (*domain.StoredReply, error)
 }
 
-// CanReplay reports whether [StoredReplies] and retry notes are available.
-func (g *Edge) CanReplay() bool { return g.Services.Replies != nil }
-
 // handleOrReplay serves an authorized request with its route's handler, or a retry with [Route.Replay].
 func (c *Call) handleOrReplay() error {
 	if c.Route.Replay == nil {
@@ -49,7 +46,7 @@ func (c *Call) handleOrReplay() error {
 
 // firstReply returns the reply to an earlier attempt of the request, or nil. The handler reports a malformed request.
 func (c *Call) firstReply() (*domain.StoredReply, error) {
-	if !c.Edge.CanReplay() || c.Resumed() {
+	if c.Resumed() {
 		return nil, nil
 	}
 	if c.Route.Page {
@@ -81,7 +78,7 @@ func (c *Call) mayReplayOutside() bool {
 func (c *Call) SetRetryNote(note any) { c.retryNote = note }
 
 func (c *Call) encodeRetryNote() (string, error) {
-	if c.retryNote == nil || !c.Edge.CanReplay() {
+	if c.retryNote == nil {
 		return "", nil
 	}
 	note, err := json.Marshal(c.retryNote)

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"strconv"
 	"strings"
 	"time"
 
@@ -84,9 +83,8 @@ type Route struct {
 	// Prompt marks a route that receives preserved uploads. Signed-in callers can send up to Limit, as with Images.
 	Prompt bool
 
-	ReadModel       bool      // served from this node's read model, which may lag behind
-	ExternalAPI     bool      // implements another product's API, so the OpenAPI document omits it
-	DeprecatedSince time.Time // if set, responses have a Deprecation header
+	ReadModel   bool // served from this node's read model, which may lag behind
+	ExternalAPI bool // implements another product's API, so the OpenAPI document omits it
 
 	// OwnLimit, if set, selects the requests that have a limit of their own. They do not count toward Class.
 	OwnLimit func(*Call) bool
@@ -100,11 +98,6 @@ type Route struct {
 	Replay func(c *Call, first *domain.StoredReply) error
 
 	series *series // metrics
-}
-
-// DuplicatesDeprecated returns the date on which routes that duplicate another route were deprecated.
-func DuplicatesDeprecated() time.Time {
-	return time.Date(2026, time.December, 22, 0, 0, 0, 0, time.UTC)
 }
 
 // withDefaults fills in the fields that follow from the method and the pattern.
@@ -185,9 +178,6 @@ func (g *Edge) wrap(rt *Route) fasthttp.RequestHandler {
 				c.markStale() // the missing write may be the reason
 			}
 		}
-		if !rt.DeprecatedSince.IsZero() {
-			deprecate(ctx, rt.DeprecatedSince)
-		}
 		status := ctx.Response.StatusCode()
 		took := g.Now().Sub(now)
 		rt.series.observe(status, took)
@@ -198,12 +188,6 @@ func (g *Edge) wrap(rt *Route) fasthttp.RequestHandler {
 			g.logAccess(c, status, took)
 		}
 	}
-}
-
-// deprecate sets the Deprecation header (RFC 9745), and a link to the versioning policy.
-func deprecate(ctx *fasthttp.RequestCtx, since time.Time) {
-	ctx.Response.Header.Set("Deprecation", "@"+strconv.FormatInt(since.Unix(), 10))
-	ctx.Response.Header.Add("Link", `</docs/versions>; rel="deprecation"; type="text/html"`)
 }
 
 func (g *Edge) run(c *Call) error {
@@ -232,7 +216,7 @@ func (g *Edge) dispatch(c *Call) error {
 		}
 	}
 	c.preferStaleToFailure()
-	frozen := g.frozen()
+	frozen := g.Services.Site.Frozen()
 	if err == nil {
 		err = g.authenticate(c)
 	}

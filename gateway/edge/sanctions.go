@@ -7,16 +7,13 @@ import (
 	"ticketing/domain"
 )
 
-// HasSanctions reports whether sanctions are available.
-func (g *Edge) HasSanctions() bool { return g.Services.Sanctions != nil }
-
 // Sanction returns the strictest sanction of the caller in the request's space, or nil. It comes from the read model.
 // If that is behind or fails, the moderation service still rejects what a muted or banned user posts.
 func (c *Call) Sanction() *domain.Sanction {
 	if c.refusingBan != nil && !c.refusingBan.ServerWide {
 		return c.refusingBan
 	}
-	if c.Caller == nil || c.Edge.Services.SanctionLists == nil {
+	if c.Caller == nil {
 		return nil
 	}
 	active, _ := c.Edge.Services.SanctionLists.AccountSanctions(c.RequestCtx, c.Caller.User, c.At)
@@ -32,9 +29,6 @@ func isLifted(s *domain.Sanction, suspended bool) bool {
 
 // OwnSanctions returns the caller's active and recent sanctions, as they may see them.
 func (c *Call) OwnSanctions() ([]api.Sanction, error) {
-	if !c.Edge.HasSanctions() {
-		return nil, nil
-	}
 	all, err := c.Edge.Services.Sanctions.SanctionsOf(c.Context(), c.Caller.User)
 	own := make([]api.Sanction, len(all))
 	for i := range all {

@@ -83,7 +83,7 @@ func (id *Identity) CheckTicketKind(kind string) error {
 // PredatesSpace reports whether a restricted session was started for a deleted space whose slug is in use again. Such a
 // session has ended: the user's consent, or the app that signed them in, applied to the old space.
 func (c *Call) PredatesSpace(session domain.ID, scope domain.SessionScope) bool {
-	if scope.Space == domain.FirstSpace || !c.Edge.hasSpaces() {
+	if scope.Space == domain.FirstSpace {
 		return false
 	}
 	space, err := c.Edge.Services.Spaces.Space(c.Context(), scope.Space)

@@ -140,9 +140,9 @@ func (g *Edge) identify(c *Call, u Use, token []byte) (*Identity, error) {
 	if u == ForKey {
 		return g.authenticateKey(c, token)
 	}
-	if g.settingsAge() > TokenLife+staleLife { // the signing key may have been rotated out
+	if g.Services.Site.Age() > TokenLife+staleLife { // the signing key may have been rotated out
 		c.awaitSettings()
-		if g.settingsAge() > TokenLife+staleLife {
+		if g.Services.Site.Age() > TokenLife+staleLife {
 			return nil, errUnconfirmed
 		}
 	}
@@ -200,7 +200,7 @@ func (g *Edge) checkProviders(id *Identity) error {
 // needsConfirmation reports whether a token's session must be looked up, which happens once unless the users service
 // is unreachable. Revocations are forgotten when their tokens expire, and a clock that is set back undoes that expiry.
 func (g *Edge) needsConfirmation(id *Identity) bool {
-	return !id.confirmed && g.health != nil && g.health.HearsOf(id.User)
+	return !id.confirmed && g.health.HearsOf(id.User)
 }
 
 // renew extends the session and issues a new cookie from its stored record.

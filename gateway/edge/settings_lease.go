@@ -7,18 +7,6 @@ import (
 	"ticketing/domain"
 )
 
-// A settingsLease is a [domain.SiteService] that misses changes while its node cannot reach a majority.
-type settingsLease interface {
-	// Age returns the time since a majority last confirmed the settings.
-	Age() time.Duration
-	// Confirmed reports whether the settings apply to all content that the node can serve.
-	Confirmed() bool
-	// Frozen reports whether Confirmed is true only because the node receives no content.
-	Frozen() bool
-	// Await waits for a confirmation that is overdue, unless none can be expected.
-	Await(ctx context.Context)
-}
-
 // overdueAfter is the age of the settings at which the control leader counts as unreachable. It is less than the four
 // seconds after which a lookup of spaces needs that leader.
 const overdueAfter = 3 * time.Second
@@ -27,35 +15,23 @@ var errUnconfirmed = domain.Errorf(domain.Unavailable, "")
 
 // CheckSiteConfirmed returns Unavailable while this node cannot know who may read its content.
 func (g *Edge) CheckSiteConfirmed() error {
-	if lease, ok := g.Services.Site.(settingsLease); ok && !lease.Confirmed() {
+	if !g.Services.Site.Confirmed() {
 		return errUnconfirmed
 	}
 	return nil
 }
 
-func (g *Edge) settingsAge() time.Duration {
-	if lease, ok := g.Services.Site.(settingsLease); ok {
-		return lease.Age()
-	}
-	return 0
-}
-
-func (g *Edge) frozen() bool {
-	lease, ok := g.Services.Site.(settingsLease)
-	return ok && lease.Frozen()
-}
-
 // awaitSettings delays a request while a confirmation is overdue, so that an election or an overload does not refuse
 // it. The wait does not count toward the route's timeout.
 func (c *Call) awaitSettings() {
-	lease, ok := c.Edge.Services.Site.(settingsLease)
-	if !ok || lease.Age() < overdueAfter {
+	site := c.Edge.Services.Site
+	if site.Age() < overdueAfter {
 		return
 	}
 
 	ctx, cancel := context.WithTimeout(context.Background(), c.Edge.Config.RequestTimeout)
 	defer cancel()
-	lease.Await(ctx)
+	site.Await(ctx)
 }
 
 // RequireSettings is [Edge.CheckSiteConfirmed], but first waits for a confirmation that is under way.
@@ -67,7 +43,7 @@ func (c *Call) RequireSettings() error {
 // RequireCurrentSettings is [Call.RequireSettings] for a write that grants access. It fails on a frozen node too, where
 // the write would commit as soon as the node reconnects.
 func (c *Call) RequireCurrentSettings() error {
-	if c.Edge.frozen() {
+	if c.Edge.Services.Site.Frozen() {
 		return errUnconfirmed
 	}
 	return c.RequireSettings()
@@ -78,7 +54,7 @@ func (r *Route) showsContent() bool { return !r.NonMembers || r.Class == ImageRe
 
 // delayVisitor lets an anonymous request wait for the settings before it takes a turn that a member could use.
 func (c *Call) delayVisitor() {
-	if !c.Route.showsContent() || c.Edge.settingsAge() < overdueAfter {
+	if !c.Route.showsContent() || c.Edge.Services.Site.Age() < overdueAfter {
 		return
 	}
 	if _, signedIn := c.Edge.presentedAccount(&c.Request.Header, c.At); !signedIn {
@@ -91,7 +67,7 @@ func (c *Call) delayVisitor() {
 func (c *Call) handleConfirmed(wasFrozen bool) error {
 	g := c.Edge
 	err := c.handleOrReplay()
-	thawed := wasFrozen && !g.frozen()
+	thawed := wasFrozen && !g.Services.Site.Frozen()
 	if !thawed && g.CheckSiteConfirmed() == nil {
 		return err
 	}

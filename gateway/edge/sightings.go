@@ -28,16 +28,8 @@ type Sighting struct {
 	Keys    [domain.MaxLinkKeys]string
 }
 
-// HasAuthorLinks reports whether authors can have links and notes.
-func (g *Edge) HasAuthorLinks() bool {
-	return g.Services.AuthorLinks != nil
-}
-
 // SignUpSettings returns the site's sign-up mode and its settings for links.
 func (g *Edge) SignUpSettings() domain.SignUpSettings {
-	if g.Services.Site == nil {
-		return domain.SignUpSettings{}
-	}
 	return g.SignUpsOf(g.Services.Site.Site())
 }
 
@@ -108,7 +100,7 @@ func (c *Call) linksOf(s *Sighting, space string) (links []domain.AuthorLink) {
 	defer c.Edge.linkMACs.Put(personal)
 
 	if s.Email != "" {
-		earlier := domain.Format8Mailbox(s.Email)
+		earlier := domain.SimpleMailbox(s.Email)
 		add(personal, domain.LinkMailbox, earlier, false)
 		if mailbox := domain.Mailbox(s.Email); mailbox != earlier {
 			add(personal, domain.LinkMailbox, mailbox, false)
@@ -185,7 +177,7 @@ func (c *Call) RecordSightings(space string, all ...Sighting) (wait func()) {
 	g := c.Edge
 	var authors []domain.AuthorLinks
 	var claimed []uint64
-	for i := 0; i < len(all) && g.HasAuthorLinks(); i++ {
+	for i := 0; i < len(all); i++ {
 		s := all[i]
 		if !s.restrict(g.SignUpSettings()) {
 			continue

@@ -50,18 +50,15 @@ func (c *Call) Slug() string {
 	return c.Space.Slug
 }
 
-// hasSpaces reports whether the cluster supports spaces other than the default one.
-func (g *Edge) hasSpaces() bool { return g.Services.Spaces != nil }
-
 // AnySpace reports whether this node knows of a space other than the default one.
-func (g *Edge) AnySpace() bool { return g.hasSpaces() && g.Services.Spaces.Any() }
+func (g *Edge) AnySpace() bool { return g.Services.Spaces.Any() }
 
 // membershipsOf returns an identity's roles by space. A space's API key has the roles of its scopes. Other API keys,
 // SSO sessions, restricted sessions and sessions that fail the staff policy are ordinary members, regardless of the
 // account's roles.
 func (g *Edge) membershipsOf(ctx context.Context, who *Identity) (map[string]domain.Roles, error) {
 	switch {
-	case who == nil || !g.hasSpaces():
+	case who == nil:
 		return nil, nil
 	case who.isSpaceKey():
 		return map[string]domain.Roles{who.home: who.atHome}, nil

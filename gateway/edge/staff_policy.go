@@ -13,10 +13,9 @@ import (
 var errStaffSecondFactor = domain.CodeStaffSecondFactor.Errorf(
 	"Staff must use two-factor authentication. Set up a second factor on your account page, or sign in with it.")
 
-// RequiresStaffSecondFactor reports whether staff roles count only in multi-factor sessions. The setting staff.mfa has
-// no effect before Format6, because nobody could enroll.
+// RequiresStaffSecondFactor reports whether staff roles count only in multi-factor sessions.
 func (g *Edge) RequiresStaffSecondFactor() bool {
-	return (g.Services.Site != nil && g.Services.Site.Site().StaffSecondFactor) ||
+	return g.Services.Site.Site().StaffSecondFactor ||
 		g.Config.StaffSecondFactor
 }
 

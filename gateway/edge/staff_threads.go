@@ -7,7 +7,7 @@ func (g *Edge) StaffThreads(space *domain.Space) bool {
 	if space != nil {
 		return space.StaffThreads
 	}
-	return g.Services.Site != nil && g.Services.Site.Site().StaffThreads
+	return g.Services.Site.Site().StaffThreads
 }
 
 // MayStartThread reports whether a space's "Who can start threads" setting includes the caller. Nil is the default

@@ -55,7 +55,7 @@ func (c *Call) preferStaleToFailure() {
 	if c.stale || r.RecentAuth || !(r.ReadModel || r.Class == ImageReads || isDocument) {
 		return
 	}
-	if c.Edge.settingsAge() < overdueAfter && !c.Edge.Behind() {
+	if c.Edge.Services.Site.Age() < overdueAfter && !c.Edge.Behind() {
 		return
 	}
 	if use, _, _ := c.Edge.presented(&c.Request.Header); use == ForKey {
@@ -93,18 +93,16 @@ func (c *Call) markStale() {
 }
 
 // Behind reports whether this node's replicas and read model may be out of date.
-func (g *Edge) Behind() bool { return g.health != nil && g.health.Behind() }
+func (g *Edge) Behind() bool { return g.health.Behind() }
 
-// Format returns the cluster format, or 0 if this node does not know it.
-func (g *Edge) Format() int {
-	if g.health == nil {
-		return 0
-	}
-	return g.health.Format()
-}
+// Reevaluating calls [Health.Reevaluating].
+func (g *Edge) Reevaluating() bool { return g.health.Reevaluating() }
+
+// Format returns the cluster format as known to this node.
+func (g *Edge) Format() int { return g.health.Format() }
 
 // HasFormat reports whether the cluster format is at least the given one.
-func (g *Edge) HasFormat(format int) bool { return g.health == nil || g.health.Format() >= format }
+func (g *Edge) HasFormat(format int) bool { return g.Format() >= format }
 
 // RequireFormat returns an error unless the cluster has reached a format. For operators, the error explains how to
 // upgrade.
@@ -117,19 +115,6 @@ func (c *Call) RequireFormat(format int) error {
 	}
 	return domain.Errorf(domain.Conflict,
 		"This feature is unavailable while the site is being updated. Try again in a few hours.")
-}
-
-// CheckTextFormat returns an error if the cluster format does not support a text format yet.
-func (c *Call) CheckTextFormat(f domain.TextFormat) error {
-	if f == domain.PlainText {
-		return nil
-	}
-	return nil
-}
-
-// PageTextFormat returns the text format of content that is written on the pages.
-func (c *Call) PageTextFormat() domain.TextFormat {
-	return domain.Markdown
 }
 
 // knowsRevocations reports whether this gateway's copy of a user's revoked sessions and roles is recent enough: at most

@@ -174,7 +174,7 @@ func (g *Handlers) addTest(c *edge.Call, p *page, f *edge.Form) error {
 		return domain.InvalidField("expect", "Choose the verdict that the test expects.")
 	}
 	if sample.Format != "html" && item.Text == sample.Text {
-		sample.Format = "" // it makes no difference, and releases before cluster format 9 refuse it
+		sample.Format = "" // it makes no difference
 	}
 	tests, err := appendTest(p.project.Tests, &sample, want)
 	if err != nil {

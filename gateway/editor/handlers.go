@@ -25,21 +25,9 @@ type Handlers struct {
 // New returns the handlers.
 func New(w *web.Web, rules *rules.Handlers) *Handlers { return &Handlers{w, rules} }
 
-// scripts returns the script service. A program that embeds the gateway may not provide one.
-func (g *Handlers) scripts() (domain.ScriptService, error) {
-	if g.Services.Scripts == nil {
-		return nil, edge.NotFound()
-	}
-	return g.Services.Scripts, nil
-}
-
 // NewPage lists the templates.
 func (g *Handlers) NewPage(c *edge.Call) error {
-	scripts, err := g.scripts()
-	if err != nil {
-		return err
-	}
-	templates, err := scripts.Templates()
+	templates, err := g.Services.Scripts.Templates()
 	if err != nil {
 		return err
 	}

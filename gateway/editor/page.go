@@ -53,10 +53,7 @@ func filesOf(p domain.ScriptProject) []file {
 }
 
 func (g *Handlers) newPage(c *edge.Call) (*page, error) {
-	scripts, err := g.scripts()
-	if err != nil {
-		return nil, err
-	}
+	scripts := g.Services.Scripts
 	p := &page{Declarations: scripts.Declarations(), query: url.Values{}}
 	for _, name := range []string{"plugin", "version", "template"} {
 		value, err := c.Query(name)

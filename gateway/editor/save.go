@@ -46,9 +46,6 @@ func (g *Handlers) save(c *edge.Call, p *page, f *edge.Form) error {
 		return rules.RedirectToVersion(c, &v, false)
 	case !v.State.Runnable():
 		return domain.Errorf(domain.Conflict, "The script was saved as %s, but cannot run. %s", v.Version, v.Reason)
-	case do == "backtest": // from the editor of an earlier release
-		c.AuditAction("backtest.start")
-		return g.rules.QueueBacktest(c, &v, config)
 	case do == "shadow":
 		c.AuditAction("rule.change")
 		return g.startShadow(c, p, stored, &domain.Candidate{Digest: v.Digest, Config: config})

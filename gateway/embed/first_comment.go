@@ -47,7 +47,7 @@ func (g *Handlers) threadFor(c *edge.Call, p page, in *api.NewEmbedComment) (thr
 	_, localeErr := c.Locale(in.Locale)
 	_, keyErr := c.Meta()
 	textErr := domain.CheckCommentWithImages(in.Text, in.Images.Images())
-	if err := cmp.Or(textErr, c.CheckTextFormat(in.Format), localeErr, keyErr); err != nil {
+	if err := cmp.Or(textErr, localeErr, keyErr); err != nil {
 		return thread, err
 	}
 	switch post, err := g.threadOf(c, p); {

@@ -28,14 +28,6 @@ func New(w *web.Web, c *content.Handlers, a *account.Handlers, n *notifications.
 	return &Handlers{Web: w, content: c, account: a, notifications: n}
 }
 
-// available returns an error unless the cluster can store embed settings and page links.
-func (g *Handlers) available(c *edge.Call) error {
-	if g.Services.Pages == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 // foreignOrigin returns the request's Origin header, unless that is missing or names this server.
 func foreignOrigin(c *edge.Call) string {
 	origin := string(c.Request.Header.Peek("Origin"))
@@ -47,9 +39,6 @@ func foreignOrigin(c *edge.Call) string {
 
 // checkOrigin refuses scripts of sites that the space does not allow.
 func (g *Handlers) checkOrigin(c *edge.Call) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
 	if origin := foreignOrigin(c); origin != "" && !g.EmbedSettings(c.Space).Allows(origin) {
 		return domain.CodeOtherOrigin.Errorf("This site is not allowed to embed these comments. "+
 			"An operator can allow it at %s.", g.Home()+setupPath)

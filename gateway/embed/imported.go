@@ -24,9 +24,6 @@ type importedThread struct {
 
 // AttachImported links the threads of earlier imports to their pages.
 func (g *Handlers) AttachImported(c *edge.Call) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
 	pages, err := g.importedThreads(c, c.Slug(), g.EmbedSettings(c.Space).Origins)
 	if err != nil {
 		return err

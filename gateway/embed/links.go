@@ -12,9 +12,6 @@ import (
 // moderatedThread reads the post in the path for a moderator.
 func (g *Handlers) moderatedThread(c *edge.Call) (post domain.Post, err error) {
 	id, err := c.ID("post")
-	if err == nil {
-		err = g.available(c)
-	}
 	if err != nil {
 		return post, err
 	}

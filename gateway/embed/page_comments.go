@@ -164,9 +164,6 @@ func (g *Handlers) restorePage(c *edge.Call, post *domain.Post) error {
 
 // publishPage gives a page a new, published revision with the Title, Body and TitledBy of cmd.
 func (g *Handlers) publishPage(c *edge.Call, post *domain.Post, cmd domain.TitleThread) error {
-	if !post.Embedded || !post.Visible() {
-	}
-
 	cmd.Meta = c.FreshMeta()
 	cmd.Thread = post.ID
 	cmd.Rev = post.Rev

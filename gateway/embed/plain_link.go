@@ -53,7 +53,7 @@ func (g *Handlers) showFirstComment(c *edge.Call, status int, p page, sent first
 		URL:    p.URL(),
 		Action: plainLinkPath + "?" + p.query(),
 		Text:   sent.text,
-		Format: c.PageTextFormat(),
+		Format: domain.Markdown,
 	}
 	target := api.Draft{EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key}, Format: v.Format}
 	v.Check = content.NewDraftCheck(c, target, sent.notes)
@@ -74,7 +74,7 @@ func (g *Handlers) FirstCommentForm(c *edge.Call, f *edge.Form) error {
 	in := api.NewEmbedComment{
 		EmbedPage: api.EmbedPage{URL: p.URL(), Key: p.key},
 		Text:      f.Get("text"),
-		Format:    c.PageTextFormat(),
+		Format:    domain.Markdown,
 	}
 	draft := api.Draft{EmbedPage: in.EmbedPage, Text: in.Text, Format: in.Format}
 	if content.WantsDraftCheck(f) && g.resolvePage(c, &draft) == nil {

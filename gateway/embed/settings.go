@@ -69,9 +69,6 @@ func auditSettings(c *edge.Call, space string, settings domain.EmbedSettings) {
 }
 
 func (g *Handlers) save(c *edge.Call, space string, settings domain.EmbedSettings) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
 	if err := c.RequireFormat(settings.Format()); err != nil {
 		return err
 	}

@@ -20,7 +20,6 @@ const setupPath = "/admin/embed"
 
 // setupView is the data of the setup page. Without a selected space, the page lists the sites of all spaces.
 type setupView struct {
-	Available   bool
 	Here, Typed string
 	Spaces      []domain.Space // with sites; the default space has the slug "-"
 
@@ -51,7 +50,7 @@ func spaceSelected(c *edge.Call) bool { return len(c.QueryArgs().Peek("space")) 
 func (g *Handlers) SetupPage(c *edge.Call) error { return g.showSetup(c, http.StatusOK, nil) }
 
 func (g *Handlers) showSetup(c *edge.Call, status int, f *web.FormErrors) (err error) {
-	v := setupView{Available: g.available(c) == nil, Here: setupPath, Selected: spaceSelected(c)}
+	v := setupView{Here: setupPath, Selected: spaceSelected(c)}
 	if c.Sent != nil {
 		v.Typed = c.Sent.Get("site")
 	}
@@ -94,9 +93,6 @@ func (g *Handlers) embeddedSpaces(c *edge.Call) ([]domain.Space, error) {
 // SetupForm handles all forms of the setup page.
 func (g *Handlers) SetupForm(c *edge.Call) error {
 	f, err := c.Form()
-	if err == nil {
-		err = g.available(c)
-	}
 	if err != nil {
 		return err
 	}

@@ -11,9 +11,7 @@ import (
 // snippet returns the HTML that embeds a space's comments. A nil space is the default space.
 func (g *Handlers) snippet(space *domain.Space) string {
 	attribute := ""
-	switch {
-	case space == nil:
-	default:
+	if space != nil {
 		attribute = ` site="` + siteAttribute(space) + `"`
 	}
 	return fmt.Sprintf("<script src=\"%s/embed.js\" async></script>\n<ticketing-comments%s></ticketing-comments>",

@@ -13,10 +13,6 @@ import (
 
 // eachAuthorLabel visits the labels that a filter selects, and the removals that keep rules from adding them.
 func (g *Handlers) eachAuthorLabel(f domain.AuthorLabelFilter, visit func(*domain.AuthorLabel) error) error {
-	if !g.HasAuthorLabels() {
-		return nil
-	}
-
 	f.Removals = true
 	for p := (domain.Page{Limit: domain.MaxLimit}); ; {
 		page, err := step(func(ctx context.Context) (domain.AuthorLabelPage, error) {
@@ -101,9 +97,6 @@ func parseAuthorLabel(rec *api.Record, now time.Time) (domain.AuthorLabel, error
 
 // authorLabel stores a label or its removal, unless staff have changed that label here.
 func (r *restorer) authorLabel(rec *api.Record) (result api.RecordResult, err error) {
-	if !r.g.HasAuthorLabels() {
-		return api.RecordResult{Warning: "Author labels need a completed cluster upgrade."}, nil
-	}
 	l, err := parseAuthorLabel(rec, r.at)
 	if err != nil || l.Expired(r.at) {
 		return result, err

@@ -11,10 +11,6 @@ import (
 
 // allAuthorNotes returns the notes of all spaces.
 func (g *Handlers) allAuthorNotes() ([]domain.AuthorNote, error) {
-	if !g.HasAuthorLinks() {
-		return nil, nil
-	}
-
 	found := make([][]domain.AuthorNote, domain.Slots)
 	err := errors.Join(g.RunConcurrently(len(found), func(slot int) (err error) {
 		found[slot], err = step(func(ctx context.Context) ([]domain.AuthorNote, error) {
@@ -51,9 +47,6 @@ func (e *exporter) writeAuthorNotes() error {
 
 // authorNote stores a note, unless an earlier import has or it comes from this server.
 func (r *restorer) authorNote(rec *api.Record) (result api.RecordResult, err error) {
-	if !r.g.HasAuthorLinks() {
-		return api.RecordResult{Warning: "Notes about authors need a completed cluster upgrade."}, nil
-	}
 	if rec.ID.IsZero() || rec.User.IsZero() == (rec.ExternalID == "") {
 		return result, domain.InvalidField("user", "A note needs an id, and either a user or an externalId.")
 	}

@@ -26,9 +26,6 @@ func (r *restorer) branding(rec *api.Record, result *api.RecordResult) error {
 	}
 
 	change, err := r.g.branding.ParseExported(rec.Branding, rec.Space)
-	if err == nil {
-		err = domain.NeedsFormat(r.g.Format(), change.Format())
-	}
 	if err != nil {
 		if result.Warning != "" {
 			result.Warning += " "

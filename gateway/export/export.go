@@ -75,9 +75,6 @@ func (g *Handlers) Export(c *edge.Call) error {
 }
 
 func (g *Handlers) newExporter(c *edge.Call) (*exporter, error) {
-	if g.Services.Exports == nil {
-		return nil, domain.Errorf(domain.Unavailable, "Exports are not available on this node.")
-	}
 	named, err := c.Query("space")
 	emails, failed := c.Query("emails")
 	version, unknown := requestedVersion(c)
@@ -208,7 +205,7 @@ func (e *exporter) markExported() error {
 			continue
 		}
 		_, err := step(func(ctx context.Context) (any, error) {
-			return nil, e.g.Services.SpaceDeletion.MarkExported(ctx, space.Slug, e.at)
+			return nil, e.g.Services.Spaces.MarkExported(ctx, space.Slug, e.at)
 		})
 		if err != nil { // also if the space was deleted meanwhile, which leaves the export incomplete
 			return err

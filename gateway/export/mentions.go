@@ -22,7 +22,7 @@ func handlesIn(r *api.Record) []string {
 // addMentions lists the accounts that the handles in a record's texts stand for.
 func (e *exporter) addMentions(r *api.Record, c *domain.Content) error {
 	handles := handlesIn(r)
-	if len(handles) == 0 || e.g.Services.Profiles == nil {
+	if len(handles) == 0 {
 		return nil
 	}
 	ctx := context.Background()

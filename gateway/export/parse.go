@@ -87,7 +87,7 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 		PublishedAt: r.PublishedAt,
 		Removed:     r.Removed,
 	}
-	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(domain.Format8), checkImages(r))
+	err := cmp.Or(domain.CheckReason(r.Reason), r.Tags.Check(), checkImages(r))
 	if p := r.Published; p != nil {
 		h.ShownRev = p.Revision
 		h.ShownTitle = p.Title
@@ -99,7 +99,7 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 		}
 		h.ShownTags = p.Tags
 		err = cmp.Or(err, checkTexts(r.Type, p.Title, textWithout(r.PublishedImages, p.Text)),
-			p.Tags.Check(domain.Format8))
+			p.Tags.Check())
 	}
 	if e := r.ModeratorEdit; e != nil {
 		h.Amendment = &domain.Amendment{
@@ -109,7 +109,7 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 			Text:   e.Text,
 			Tags:   e.Tags,
 		}
-		err = cmp.Or(err, domain.CheckReason(e.Reason), e.Tags.Check(domain.Format8))
+		err = cmp.Or(err, domain.CheckReason(e.Reason), e.Tags.Check())
 		if e.Title+e.Text != "" {
 			err = cmp.Or(err, checkTexts(r.Type, e.Title, e.Text))
 		}
@@ -121,7 +121,7 @@ func parseHistory(r *api.Record, status domain.Status) (*domain.Restored, error)
 				"There can be up to %d decisions, each with a status, in the order of their revisions.", maxDecisions)
 		}
 		one, invalid := parseDecision(&d)
-		one.StoredCode = domain.ParseReasonCode(d.ReasonCode) // restoreHistory adapts it to the cluster's format
+		one.StoredCode = domain.ParseReasonCode(d.ReasonCode)
 		last, err, h.Decisions = d.Revision, cmp.Or(err, invalid), append(h.Decisions, one)
 	}
 	return h, err

@@ -151,9 +151,6 @@ func sortedIDs(set map[domain.ID]bool) []domain.ID {
 
 // writeStrikes writes the strikes for deleted content. All others are part of their content's decisions.
 func (e *exporter) writeStrikes() error {
-	if e.g.Services.Strikes == nil {
-		return nil
-	}
 	for authors := range slices.Chunk(sortedIDs(e.deleters), peoplePage) {
 		found := make([][]*api.Record, len(authors))
 		err := errors.Join(e.g.RunConcurrently(len(authors), func(i int) (err error) {
@@ -225,7 +222,7 @@ func (e *exporter) strikeRecord(ctx context.Context, author domain.ID, s *domain
 // hasPreferences reports whether email settings, follows and mutes are exported. They are private, and of no use to an
 // account that cannot be claimed, so they come only together with the email addresses.
 func (e *exporter) hasPreferences() bool {
-	return e.version > 1 && e.emails && e.g.Services.Follows != nil
+	return e.version > 1 && e.emails
 }
 
 // writeFollowers adds the users who follow a thread to the export of a space, even if they have written nothing.

@@ -21,7 +21,6 @@ type restorer struct {
 
 	importID domain.ID // zero if the records cannot be undone
 	dryRun   bool
-	format7  bool // the cluster can store baselines, and all that version 2 has
 
 	users     lookup[domain.ID, domain.User]
 	origins   lookup[domain.ID, domain.AccountOrigin]
@@ -51,16 +50,13 @@ func (g *Handlers) newRestorer(c *edge.Call, in *api.RecordBatch) *restorer {
 		by:       c.Caller.Principal(),
 		importID: in.Import,
 		dryRun:   in.DryRun,
-		format7:  g.Services.AccountRestorer != nil,
 	}
 	r.users.read = g.Services.Users.User
 	r.posts.read = g.Services.Posts.Post
 	r.spaces.read = r.readSpace
 	r.categorySlugs.read = r.g.ImportedCategorySlug
-	if r.format7 {
-		r.origins.read = g.Services.AccountRestorer.AccountOrigin
-		r.sanctions.read = g.Services.Sanctions.Sanction
-	}
+	r.origins.read = g.Services.AccountRestorer.AccountOrigin
+	r.sanctions.read = g.Services.Sanctions.Sanction
 	return r
 }
 
@@ -185,8 +181,14 @@ func (r *restorer) store(rec *api.Record) (result api.RecordResult, err error) {
 		return r.policies(rec)
 	case api.RecordEnd:
 		return r.endOfSpace(rec)
-	case api.RecordHashList, api.RecordSanction, api.RecordStrike, api.RecordPreferences:
-		return r.storeFormat7(rec)
+	case api.RecordHashList:
+		return r.hashList(rec)
+	case api.RecordSanction:
+		return r.sanction(rec)
+	case api.RecordStrike:
+		return r.strike(rec)
+	case api.RecordPreferences:
+		return r.preferences(rec)
 	case api.RecordSpace:
 		result, err = r.spaceWithPrivacy(rec)
 		if err == nil {
@@ -208,21 +210,6 @@ func (r *restorer) store(rec *api.Record) (result api.RecordResult, err error) {
 		err = domain.InvalidField("type", "Records of type %.40q cannot be imported.", rec.Type)
 	}
 	return result, err
-}
-
-// storeFormat7 stores the records of which an earlier format can store nothing.
-func (r *restorer) storeFormat7(rec *api.Record) (api.RecordResult, error) {
-	switch {
-	case !r.format7:
-		return api.RecordResult{Warning: needsFormat7}, nil
-	case rec.Type == api.RecordSanction:
-		return r.sanction(rec)
-	case rec.Type == api.RecordHashList:
-		return r.hashList(rec)
-	case rec.Type == api.RecordStrike:
-		return r.strike(rec)
-	}
-	return r.preferences(rec)
 }
 
 // meta identifies a command that takes effect as of a time in the past, or now if that is zero.

@@ -13,35 +13,18 @@ func (r *restorer) author(id domain.ID) (domain.Author, error) {
 	return domain.Author{ID: id, Name: u.Name}, err
 }
 
-// restoreHistory completes the history of an author's post or comment. It leaves out what the cluster cannot store yet.
-func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space string,
-	result *api.RecordResult) (domain.Author, error) {
-	format := domain.Format7
-	format = domain.Format8
+// restoreHistory completes the history of an author's post or comment.
+func (r *restorer) restoreHistory(rec *api.Record, h *domain.Restored, space string) (domain.Author, error) {
 	for i := range h.Decisions {
 		d := &h.Decisions[i]
-		d.SetReason(format, d.ReasonCode(), d.Reason)
+		d.SetReason(d.ReasonCode(), d.Reason)
 	}
 	u, err := r.users.get(r.ctx, rec.Author)
-	if err == nil && r.format7 {
+	if err == nil {
 		h.Mentions, err = r.bindMentions(rec)
-		if err == nil {
-			err = r.linkDecisions(h, &u, space)
-		}
-	} else if h.NeedsFormat7() {
-		h.Amendment = nil
-		h.ShownAmended = false
-		result.Warning = needsFormat7
-		for i, d := range h.Decisions {
-			h.Decisions[i] = domain.Decision{
-				Rev:    d.Rev,
-				Status: d.Status,
-				Reason: d.Reason,
-				Rules:  d.Rules,
-				By:     d.By,
-				At:     d.At,
-			}
-		}
+	}
+	if err == nil {
+		err = r.linkDecisions(h, &u, space)
 	}
 	return domain.Author{ID: rec.Author, Name: u.Name}, err
 }
@@ -92,11 +75,6 @@ func (r *restorer) post(rec *api.Record) (result api.RecordResult, err error) {
 		ImportID: r.importID,
 		Tags:     rec.Tags,
 	}
-	if !r.format7 && cmd.Tags+standing.Restored.ShownTags != "" {
-		cmd.Tags = ""
-		standing.Restored.ShownTags = ""
-		result.Warning = needsFormat7
-	}
 	if cmd.Category, err = r.categorySlug(rec.Space, rec.Category); err != nil {
 		return result, err
 	}
@@ -132,7 +110,7 @@ func (r *restorer) addPostAuthor(rec *api.Record, cmd *domain.CreatePost, result
 		return nil
 	}
 
-	if cmd.Author, err = r.restoreHistory(rec, cmd.Standing.Restored, rec.Space, result); err != nil {
+	if cmd.Author, err = r.restoreHistory(rec, cmd.Standing.Restored, rec.Space); err != nil {
 		return err
 	}
 	return r.postImages(rec, cmd, result)
@@ -149,9 +127,6 @@ func remainsOf(rec *api.Record) domain.Remains {
 // compareExisting handles the differences between a record and its stored content that the content's shard leaves.
 func (r *restorer) compareExisting(rec *api.Record, file *domain.Standing, have *domain.Content, author domain.ID,
 	result *api.RecordResult) error {
-	if !r.format7 && !have.Deleted && (file.Deleted || file.Status != have.Status) {
-		result.Warning = needsFormat7
-	}
 	if file.Deleted || have.Deleted {
 		return nil
 	}
@@ -166,9 +141,6 @@ func (r *restorer) placeholder(rec *api.Record) (result api.RecordResult, err er
 	}
 	if _, err = r.posts.get(r.ctx, result.ID); domain.KindOf(err) != domain.NotFound {
 		return result, err
-	}
-	if !r.format7 {
-		return result, domain.NeedsFormat(domain.Format6, domain.Format7)
 	}
 	_, err = r.g.Services.Posts.CreatePost(r.ctx, domain.CreatePost{
 		Meta:     r.meta(r.at),
@@ -188,7 +160,7 @@ func (r *restorer) placeholder(rec *api.Record) (result api.RecordResult, err er
 // isGone reports whether a post was deleted together with its comments, so that nothing is added to it. The comments of
 // a placeholder, which is deleted in its first version, and those of a merged topic stay.
 func (r *restorer) isGone(post *domain.Post) bool {
-	return post.Deleted && post.Moved > 1 && (!r.format7 || r.g.Services.Pages.MergedInto(post.ID) == post.ID)
+	return post.Deleted && post.Moved > 1 && r.g.Services.Pages.MergedInto(post.ID) == post.ID
 }
 
 // deletedPost deletes a post that an earlier import has stored.
@@ -281,7 +253,7 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 		Author:   domain.Author{ID: r.by.ID},
 	} // a placeholder's is never shown
 	if !standing.Deleted {
-		if cmd.Author, err = r.restoreHistory(rec, standing.Restored, post.Space, &result); err != nil {
+		if cmd.Author, err = r.restoreHistory(rec, standing.Restored, post.Space); err != nil {
 			return result, err
 		}
 		if page := rec.ReportedPage; page != nil {
@@ -293,7 +265,7 @@ func (r *restorer) comment(rec *api.Record) (result api.RecordResult, err error)
 		if err := r.commentImages(rec, &cmd, post.Space, &result); err != nil {
 			return result, err
 		}
-		cmd.Topic = post.FactsFor(post.ID, cmd.Author.ID, r.g.DeletedCategories()).Dated(&post, r.g.Format())
+		cmd.Topic = post.FactsFor(post.ID, cmd.Author.ID, r.g.DeletedCategories()).Dated(&post)
 	}
 	made, err := r.g.Services.Comments.CreateComment(r.ctx, cmd)
 	reportContent(&result, rec, outcomeOf(&made), made.Status)

@@ -64,10 +64,8 @@ func (r *restorer) commentImages(rec *api.Record, cmd *domain.CreateComment, spa
 // for new content. Nothing is stored for content that the record does not change.
 func (in *imageImport) content(rec *api.Record, have *domain.Content, s *domain.Standing) (images *domain.Images,
 	text string, err error) {
-	switch h := s.Restored; {
-	case !in.format7:
-		in.result.Warning = "An image was left out, because images need cluster format 7."
-	case have.Rev == 0 || have.Reimport(s) == domain.RestoreUpdated:
+	h := s.Restored
+	if have.Rev == 0 || have.Reimport(s) == domain.RestoreUpdated {
 		in.stored = slices.Concat(have.Images.All(), have.ShownImages.All())
 		if images, err = in.revision(rec.Images); err == nil && rec.Published != nil {
 			h.ShownImages, err = in.revision(rec.PublishedImages)
@@ -206,7 +204,7 @@ func (r *restorer) setPicture(e *api.RecordImage, user domain.ID, result *api.Re
 		cmd.Action = domain.PictureSet
 		cmd.Upload = img.Upload
 	}
-	change, _, err := r.g.Services.Pictures.ChangePicture(r.ctx, cmd)
+	change, _, err := r.g.Services.ProfileEdits.ChangePicture(r.ctx, cmd)
 	if err != nil {
 		return err
 	}

@@ -8,10 +8,6 @@ import (
 	"ticketing/domain"
 )
 
-// needsFormat7 is the warning about a record that the cluster can store only in part, or not at all.
-const needsFormat7 = "Cluster format 6 cannot import sanctions, strikes, policies, disabled accounts, moderators' " +
-	"edits, preferences or changes to existing content. Run ticketing cluster upgrade, and import the file again."
-
 // report adds an outcome to a result. The warning is for [domain.RestoreKept].
 func report(result *api.RecordResult, outcome domain.RestoreOutcome, warning string, args ...any) {
 	switch outcome {
@@ -26,7 +22,7 @@ func report(result *api.RecordResult, outcome domain.RestoreOutcome, warning str
 
 // hasBaselines reports whether a record may update what an earlier import has stored.
 func (r *restorer) hasBaselines(rec *api.Record) bool {
-	return r.format7 && rec.Origin != nil && !rec.Origin.ExportedAt.IsZero()
+	return rec.Origin != nil && !rec.Origin.ExportedAt.IsZero()
 }
 
 // exportedAt returns the time by which a record is ordered among those of other imports.

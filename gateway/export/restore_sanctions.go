@@ -56,7 +56,7 @@ func (r *restorer) sanction(rec *api.Record) (result api.RecordResult, err error
 		cmd.Points = thresholdBehind(&s, &settings)
 		cmd.Days = settings.Days
 	}
-	outcome, err := r.g.Services.SanctionRestorer.RestoreSanction(r.ctx, cmd)
+	outcome, err := r.g.Services.Sanctions.RestoreSanction(r.ctx, cmd)
 	if s.Suspends() && outcome != domain.RestoreUnchanged {
 		r.g.RoleChanged(s.Author)
 	}
@@ -172,7 +172,7 @@ func (r *restorer) strike(rec *api.Record) (result api.RecordResult, err error) 
 	if _, err := r.spaces.get(r.ctx, rec.Space); err != nil || author.Removed {
 		return result, err
 	}
-	outcome, err := r.g.Services.SanctionRestorer.RestoreStrike(r.ctx,
+	outcome, err := r.g.Services.Sanctions.RestoreStrike(r.ctx,
 		domain.RestoreStrike{Meta: r.meta(r.at), Decision: d})
 	result.Created = outcome == domain.RestoreCreated
 	return result, err

@@ -50,7 +50,7 @@ func (r *restorer) space(rec *api.Record) (created bool, err error) {
 			AutoLockDays: rec.AutoLockDays,
 			Purpose:      rec.Purpose,
 			StaffThreads: rec.StaffThreads,
-			ImageUploads: rec.ImageUploads && r.format7,
+			ImageUploads: rec.ImageUploads,
 		}
 		space.ForbidKeyTrials = rec.ForbidKeyTrials
 		space.Description = rec.Description
@@ -178,11 +178,8 @@ func (r *restorer) policies(rec *api.Record) (result api.RecordResult, err error
 			cmd.Inherit = true
 		}
 	}
-	if !r.format7 && s.file != s.here {
-		return api.RecordResult{Warning: needsFormat7}, nil
-	}
 	outcome, err := r.mergeSetting(rec, s, func() error {
-		_, err := r.g.Services.Policies.ChangePolicies(r.ctx, cmd)
+		_, err := r.g.Services.Site.ChangePolicies(r.ctx, cmd)
 		return err
 	})
 	report(&result, outcome, "The policies of %s stay as they were edited on this server.",

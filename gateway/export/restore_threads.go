@@ -26,7 +26,7 @@ func (r *restorer) threadState(rec *api.Record, post *domain.Post, result *api.R
 	merge := func(s setting, action domain.ThreadAction, at time.Time) (err error) {
 		outcome, err := r.mergeSetting(rec, &s, func() error {
 			_, err := r.g.Services.ThreadState.ChangeThread(r.ctx,
-				domain.ChangeThread{Meta: r.meta(at), By: r.by, Post: post.Ref(), Action: action, Imported: r.format7})
+				domain.ChangeThread{Meta: r.meta(at), By: r.by, Post: post.Ref(), Action: action, Imported: true})
 			return err
 		})
 		report(result, outcome, "Post %s keeps the %s that it has on this server.", post.ID, s.name)

@@ -48,12 +48,6 @@ func (r *restorer) user(rec *api.Record) (result api.RecordResult, err error) {
 	}
 	result = matchResult(rec, &m.user)
 	result.Created = created
-	if !r.format7 {
-		if rec.Restrictions != nil && rec.Restrictions.Disabled && !m.user.Disabled {
-			result.Warning = needsFormat7
-		}
-		return result, nil
-	}
 
 	if err := r.guestEmail(rec, &result); err != nil {
 		return result, err
@@ -102,9 +96,6 @@ func checkUser(rec *api.Record) (err error) {
 // mappedAccount returns the account that an earlier import has used for an exported user. It is zero if there was none,
 // or if an undo has erased it.
 func (r *restorer) mappedAccount(exported domain.ID) (none domain.AccountOrigin, err error) {
-	if !r.format7 {
-		return none, nil
-	}
 	base, err := r.g.Services.AccountRestorer.ImportBaseline(r.ctx, exported, accountBaseline)
 	id, invalid := domain.ParseID(base.Value)
 	if err != nil || invalid != nil {
@@ -179,7 +170,6 @@ func (r *restorer) signUp(rec *api.Record, email string) (u domain.User, created
 	if limits := rec.Restrictions; limits != nil && limits.Unapproved {
 		cmd.Application.NeedsApproval = true
 		cmd.Application.Message = rec.Text
-		limits.Disabled = limits.Disabled || !cmd.Application.NeedsApproval
 	}
 	if cmd.ID, err = r.g.Services.Users.UserID(r.ctx, email, cmd.At); err != nil {
 		return u, false, err

@@ -86,16 +86,10 @@ func (r *restorer) mergeSignUpReview(rec *api.Record, u *domain.User, result *ap
 	if cmd.State == domain.ApprovalRejected {
 		cmd.Reason = rec.Reason
 	}
-	if r.g.Services.SignUpRestorer == nil {
-		if here != cmd.State {
-			result.Warning = "Decisions about sign-ups need a completed cluster upgrade."
-		}
-		return nil
-	}
 
 	s := &setting{owner: u.ID, name: "sign-up", here: approvalSetting(here), file: approvalSetting(cmd.State)}
 	outcome, err := r.mergeSetting(rec, s, func() error {
-		return r.g.Services.SignUpRestorer.RestoreSignUp(r.ctx, cmd)
+		return r.g.Services.Tickets.RestoreSignUp(r.ctx, cmd)
 	})
 	report(result, outcome, "The sign-up of %s keeps the decision that was made on this server.", rec.Name)
 	return err

@@ -173,7 +173,7 @@ func (e *exporter) writeThreads(slug string) (merges []api.Record, err error) {
 
 		records := make([]*api.Record, len(page.Posts))
 		for i, f := range page.Posts {
-			if quotes := e.g.Services.ExportQuotes; quotes != nil {
+			if quotes := e.g.Services.Quotes; quotes != nil {
 				if err := quotes.ConfirmPostQuotes(&f.Post); err != nil {
 					return nil, err
 				}
@@ -309,7 +309,7 @@ func (e *exporter) parentsFirst(page []domain.Comment, early map[domain.ID]bool)
 					return nil, err
 				}
 			}
-			if quotes := e.g.Services.ExportQuotes; quotes != nil {
+			if quotes := e.g.Services.Quotes; quotes != nil {
 				if err := quotes.ConfirmCommentQuotes(c); err != nil {
 					return nil, err
 				}

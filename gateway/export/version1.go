@@ -9,17 +9,13 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// releasedCLI is the User-Agent of the command line. The releases that read only version 1 ask for no version, and
-// refuse any other while they download it.
-const releasedCLI = "ticketing CLI"
-
 // requestedVersion returns the version of the format that an export is written in.
 func requestedVersion(c *edge.Call) (int, error) {
 	asked, err := c.Query("version")
 	switch {
 	case err != nil:
 		return 0, err
-	case asked == "1" || (asked == "" && string(c.UserAgent()) == releasedCLI):
+	case asked == "1":
 		return 1, nil
 	case asked == "" || asked == strconv.Itoa(api.ExportVersion):
 		return api.ExportVersion, nil

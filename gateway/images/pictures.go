@@ -80,9 +80,6 @@ func (g *Handlers) decidePicture(c *edge.Call, action domain.PictureAction) erro
 // checkNotBlocked returns a Conflict for a pending picture that would stay hidden after its approval.
 func (g *Handlers) checkNotBlocked(c *edge.Call, id domain.ID) error {
 	const op = "images.checkNotBlocked"
-	if g.Services.Images == nil {
-		return nil
-	}
 	upload, err := g.Services.Images.ImageUpload(c.Context(), id)
 	if domain.KindOf(err) == domain.NotFound || (err == nil && !upload.Use.Profile) {
 		return nil // the users service reports that it is not pending
@@ -178,7 +175,7 @@ func (g *Handlers) requestReview(c *edge.Call, u *domain.User) (domain.ID, error
 // changePicture sends a command on the caller's behalf, and cleans up after the picture that it replaces.
 func (g *Handlers) changePicture(c *edge.Call, cmd domain.ChangePicture) (domain.User, error) {
 	cmd.Meta, cmd.By = c.FreshMeta(), c.Caller.Principal()
-	changed, position, err := g.Services.Pictures.ChangePicture(c.Context(), cmd)
+	changed, position, err := g.Services.ProfileEdits.ChangePicture(c.Context(), cmd)
 	if err != nil {
 		return domain.User{}, domain.Wrap("images.changePicture", err)
 	}

@@ -1,7 +1,6 @@
 package images
 
 import (
-	"io"
 	"net/http"
 	"slices"
 
@@ -51,24 +50,11 @@ func (g *Handlers) Serve(c *edge.Call) error {
 			return domain.Wrap("images.Serve", err)
 		}
 		c.SetContentType(upload.Files[size].MediaType)
-		c.SendFile(data, g.localFile(&upload.ImageUpload, domain.ImageSize(size)))
+		c.SendFile(data, g.Services.Images.LocalImage(&upload.ImageUpload, domain.ImageSize(size)))
 	}
 	c.Response.Header.Set("Cache-Control", cacheControl)
 	c.Response.Header.Set("ETag", etag)
 	c.Response.Header.Set("Cross-Origin-Resource-Policy", "cross-origin") // for the widget
-	return nil
-}
-
-// localFiles is an image service that may have its files on this node's disk.
-type localFiles interface {
-	// LocalImage returns nil if the file is elsewhere. The reader verifies nothing, and need not be closed.
-	LocalImage(upload *domain.ImageUpload, size domain.ImageSize) io.ReaderAt
-}
-
-func (g *Handlers) localFile(upload *domain.ImageUpload, size domain.ImageSize) io.ReaderAt {
-	if files, ok := g.Services.Images.(localFiles); ok {
-		return files.LocalImage(upload, size)
-	}
 	return nil
 }
 

@@ -31,7 +31,7 @@ func (g *Handlers) Upload(c *edge.Call) error {
 
 // storeOnce stores an image, unless an earlier attempt of the request has stored it.
 func (g *Handlers) storeOnce(c *edge.Call, meta domain.Meta, file []byte) (domain.Image, error) {
-	if meta.Fresh || !g.CanReplay() {
+	if meta.Fresh {
 		return c.StoreImage(meta, file, domain.ImageUse{})
 	}
 

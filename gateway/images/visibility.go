@@ -23,7 +23,7 @@ func asReader(string) (domain.Viewer, error) { return domain.Viewer{}, nil }
 // does not exist.
 func (g *Handlers) find(c *edge.Call, token string) (im image, err error) {
 	id, err := c.ID("id")
-	if err != nil || g.Services.Images == nil {
+	if err != nil {
 		return im, edge.NotFound()
 	}
 	if im.ImageUpload, err = g.Services.Images.ImageUpload(c.Context(), id); err == nil {
@@ -160,8 +160,6 @@ func (g *Handlers) checkOwner(c *edge.Call, im *image) error {
 		return edge.NotFound()
 	case err != nil && domain.KindOf(err) != domain.NotFound: // an external author has no account
 		return err
-	case !g.HasSanctions():
-		return nil
 	}
 	all, err := g.Services.Sanctions.SanctionsOf(c.Context(), im.Owner)
 	if s := domain.StrictestSanction(all, im.Space, c.At); s != nil && s.Kind == domain.SanctionBan {

@@ -154,7 +154,6 @@ func (g *Handlers) render(c *edge.Call, status int, template string, faults *web
 
 type listPage struct {
 	optionsForm
-	Available                    bool
 	Imports                      []domain.Import
 	MaxMiB, UnpackedMiB, MaxRows int
 	Sample                       bool // the viewer can load the sample content
@@ -165,7 +164,6 @@ func (g *Handlers) ListPage(c *edge.Call) error { return g.showList(c, http.Stat
 
 func (g *Handlers) showList(c *edge.Call, status int, faults *web.FormErrors) (err error) {
 	page := listPage{
-		Available:   true,
 		MaxMiB:      domain.MaxImportUpload >> 20,
 		UnpackedMiB: maxUnpacked >> 20,
 		MaxRows:     maxRows,
@@ -226,7 +224,6 @@ type importPage struct {
 	Mapping      *importer.Mapping
 	Fields       []string
 	MissingSites []missingSite
-	OfferGuests  bool // when one of them is added as a new site
 	UndoFailed   bool
 }
 
@@ -266,7 +263,6 @@ func (g *Handlers) showImport(c *edge.Call, status int, faults *web.FormErrors) 
 	}
 	if page.Summary != nil && page.State.Draft() {
 		page.MissingSites = missingSites(page.Summary.UnshownThreads, page.Space, g.embeddedSpaces(page.Spaces))
-		page.OfferGuests = true
 	}
 	page.ByName = g.NameLookup(c)(page.By)
 	return g.render(c, status, "import.html", faults, &page)

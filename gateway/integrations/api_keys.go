@@ -43,7 +43,7 @@ func hasPrevious(k *domain.APIKey, at time.Time) bool {
 // keys returns the API keys of the spaces that the caller operates, oldest first.
 func (g *Handlers) keys(c *edge.Call) ([]domain.APIKey, error) {
 	operated, err := c.SelectedSpaces(edge.Operator)
-	if err != nil { // older formats have no keys, and older nodes lack the query
+	if err != nil {
 		return nil, err
 	}
 	all, err := g.Services.Programs.APIKeys(c.Context())

@@ -28,8 +28,7 @@ func appOf(c *edge.Call, a *domain.App) *api.App {
 	return out
 }
 
-// apps lists the apps of the spaces that the caller operates. Older cluster formats have no apps, and older
-// nodes lack the query.
+// apps lists the apps of the spaces that the caller operates.
 func (g *Handlers) apps(c *edge.Call) ([]domain.App, error) {
 	operated, err := c.AccessibleSpaces(edge.Operator)
 	if err != nil {

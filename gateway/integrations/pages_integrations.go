@@ -26,9 +26,7 @@ type integrationsView struct {
 	Made   *newSecret // a secret that was just created, and is shown only once
 	Now    time.Time
 
-	HasApps bool // a space can have apps only from format 6 on
-
-	Perspective *domain.PerspectiveSettings // nil in a space, and if the cluster cannot store the settings
+	Perspective *domain.PerspectiveSettings // nil in a space
 }
 
 // HasPrevious reports whether a key's previous secret is still valid.
@@ -83,7 +81,6 @@ func (g *Handlers) showIntegrations(c *edge.Call, status int, v integrationsView
 		return domain.Wrap("gateway.showIntegrations", err)
 	}
 	v.Now = c.At
-	v.HasApps = true
 	if c.Space == nil {
 		v.Perspective = new(g.Site().Perspective)
 	}

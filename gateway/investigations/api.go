@@ -73,6 +73,7 @@ func narrowed(n conditions.Node, field, op, value string) conditions.Node {
 func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investigation, err error) {
 	q = domain.Investigation{
 		Space:       c.Slug(),
+		Words:       f.Words,
 		Status:      f.Status,
 		Rule:        f.Rule,
 		From:        f.From,
@@ -82,7 +83,7 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 		Except:      f.Except,
 		ExceptPages: c.Route.Page,
 	}
-	when, err := conditionsOf(f)
+	_, err = conditionsOf(f)
 	switch {
 	case err != nil:
 		return q, err
@@ -95,9 +96,9 @@ func investigationOf(c *edge.Call, f *api.InvestigationFilter) (q domain.Investi
 	case max(len(f.Only), len(f.Except)) > domain.MaxInvestigationItems:
 		return q, domain.Errorf(domain.Invalid, "You can select or spare at most %d results.", domain.MaxInvestigationItems)
 	}
-	q.Words = f.Words
+
 	if len(f.When) > 0 {
-		when, _ = conditionform.ParseJSON(f.When) // checked above
+		when, _ := conditionform.ParseJSON(f.When) // checked above
 		q.When = encodeWhen(when)
 	}
 	if f.AllSpaces {

@@ -47,27 +47,18 @@ func moderatesServer(c *edge.Call) bool {
 	return err == nil && reach.All
 }
 
-// canBlockEverywhere needs Format8, because a node of an earlier release would list the image in the default space only.
-func (g *Handlers) canBlockEverywhere(c *edge.Call) bool {
-	return moderatesServer(c)
-}
-
 // imageSearch returns the search for an image's exact copies, in the request's space or in all spaces.
 func (g *Handlers) imageSearch(c *edge.Call, in *api.ImageToBlock) (q domain.Investigation, err error) {
 	q = domain.Investigation{Space: c.Slug(), Image: new(domain.ImageSearch)}
 	if in.Everywhere != nil {
 		q.AllSpaces = *in.Everywhere
 	} else {
-		q.AllSpaces = len(c.QueryArgs().Peek("space")) == 0 && g.canBlockEverywhere(c)
+		q.AllSpaces = len(c.QueryArgs().Peek("space")) == 0 && moderatesServer(c)
 	}
-	format := domain.Format7
 	if q.AllSpaces {
 		q.Space = domain.FirstSpace
-		format = domain.Format8
 	}
-	err = c.RequireFormat(format)
 	switch {
-	case err != nil:
 	case q.AllSpaces && !moderatesServer(c):
 		err = domain.Errorf(domain.Forbidden, "Only a moderator of the whole server can block an image everywhere.")
 	case in.ID.IsZero() == (in.Hashes == nil):

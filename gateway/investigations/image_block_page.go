@@ -40,7 +40,7 @@ func (g *Handlers) imageInURL(c *edge.Call) (in api.ImageToBlock, err error) {
 	if !slices.Contains([]string{"", "space", "everywhere"}, scope) {
 		return in, domain.InvalidField("scope", "The scope must be space or everywhere.")
 	}
-	in.Everywhere = new(scope == "everywhere" || (scope == "" && g.canBlockEverywhere(c)))
+	in.Everywhere = new(scope == "everywhere" || (scope == "" && moderatesServer(c)))
 	in.Hashes, err = web.ImageHashesIn(c)
 	return in, cmp.Or(scopeErr, err)
 }
@@ -74,7 +74,7 @@ func (g *Handlers) showBlock(c *edge.Call, status int, sent *edge.Form, faults *
 		Policies:   g.Policies(space).Policies,
 		Form:       sent,
 	}
-	if g.canBlockEverywhere(c) && g.AnySpace() {
+	if moderatesServer(c) && g.AnySpace() {
 		v.EverywhereURL = blockURL(c.Slug(), &api.ImageToBlock{Hashes: in.Hashes, Everywhere: new(true)})
 		v.SpaceURL = blockURL(c.Slug(), &api.ImageToBlock{Hashes: in.Hashes, Everywhere: new(false)})
 	}

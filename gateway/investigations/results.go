@@ -26,8 +26,6 @@ type resultsView struct {
 	Columns []column
 	Most    uint64 // the count of the highest column
 	Facets  []facetView
-
-	CanTeach bool
 }
 
 // A matchView is content in the list.
@@ -83,7 +81,6 @@ func (g *Handlers) results(c *edge.Call, a address) (*resultsView, error) {
 		Stopped:             stop != "",
 		CanAct:              !a.AllSpaces || a.space == domain.FirstSpace,
 	}
-	v.CanTeach = g.Services.Learning != nil
 	switch {
 	case full != "" || r.Coverage.Complete:
 	case !v.Older:

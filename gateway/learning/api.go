@@ -22,13 +22,6 @@ type Handlers struct {
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{w} }
 
-func (g *Handlers) checkAvailable(c *edge.Call) error {
-	if g.Services.Learning == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 // policy returns the policy in the path, if the server can learn it.
 func (g *Handlers) policy(c *edge.Call) (*domain.Policy, error) {
 	id, _ := c.UserValue("policy").(string)
@@ -36,7 +29,7 @@ func (g *Handlers) policy(c *edge.Call) (*domain.Policy, error) {
 	if p == nil {
 		return nil, domain.Errorf(domain.NotFound, "Policy not found.")
 	}
-	return p, g.checkAvailable(c)
+	return p, nil
 }
 
 func keyOf(c *edge.Call, p *domain.Policy) domain.LearningKey {
@@ -63,9 +56,6 @@ func respond(c *edge.Call, body any, err error) error {
 
 // List returns the state of every policy's model.
 func (g *Handlers) List(c *edge.Call) error {
-	if err := g.checkAvailable(c); err != nil {
-		return err
-	}
 	all, err := g.Services.Learning.LearningOverview(c.Context(), c.Slug())
 	return respond(c, api.List[domain.Learning]{Items: edge.OrEmpty(all)}, err)
 }

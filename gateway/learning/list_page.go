@@ -46,9 +46,6 @@ func (g *Handlers) ListPage(c *edge.Call) error {
 
 func (g *Handlers) showList(c *edge.Call, status int, sent *edge.Form, faults *web.FormErrors) error {
 	const op = "learning.showList"
-	if err := g.checkAvailable(c); err != nil {
-		return err
-	}
 	all, err := g.Services.Learning.LearningOverview(c.Context(), c.Slug())
 	if err != nil {
 		return domain.Wrap(op, err)
@@ -99,7 +96,7 @@ func (g *Handlers) startTeaching(c *edge.Call, policy, examples string) error {
 // NewPolicyForm is ExamplesForm for a policy that it creates from a name.
 func (g *Handlers) NewPolicyForm(c *edge.Call) error {
 	form, err := c.Form()
-	if err := cmp.Or(err, g.checkAvailable(c)); err != nil {
+	if err != nil {
 		return err
 	}
 	id, err := g.findOrCreatePolicy(c, strings.TrimSpace(form.Get("name")))
@@ -130,7 +127,7 @@ func (g *Handlers) findOrCreatePolicy(c *edge.Call, name string) (string, error)
 		cmd.Space = set.Space // the site keeps inheriting the policies that its owner sees in the sidebar
 	}
 	c.AuditTarget("policy", p.ID)
-	_, err = g.Services.Policies.ChangePolicies(c.Context(), cmd)
+	_, err = g.Services.Site.ChangePolicies(c.Context(), cmd)
 	return p.ID, domain.Wrap("learning.findOrCreatePolicy", err)
 }
 

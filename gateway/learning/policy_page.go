@@ -33,7 +33,6 @@ type policyView struct {
 	stateView
 	IsOperator bool
 	HasBuiltin bool // the result counts only what differs from a built-in rule
-	Upgraded   bool // the cluster's format lets results have alternatives
 	Adjusted   bool // the operator has just chosen to hold fewer or more
 	Try        *tryView
 	Moderators []moderatorView
@@ -117,7 +116,6 @@ func (g *Handlers) showPolicy(c *edge.Call, status int, faults *web.FormErrors) 
 		stateView:  stateView{state, p.Name},
 		IsOperator: c.IsOperator(),
 		HasBuiltin: g.Policies(c.Slug()).ScoringRule(p.ID) != "",
-		Upgraded:   true,
 		Moderators: moderatorsOf(&state, g.NameLookup(c)),
 		Adjusted:   c.QueryArgs().Has("adjusted"),
 	}

@@ -39,7 +39,7 @@ func (g *Handlers) spaceOfPage(c *edge.Call, link string) (string, error) {
 		}
 	}
 
-	if len(candidates) > 1 && g.Services.Pages != nil {
+	if len(candidates) > 1 {
 		candidates, err = g.spacesWithThread(c, candidates, page)
 	}
 	if len(candidates) != 1 {

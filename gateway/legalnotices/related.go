@@ -146,7 +146,7 @@ func noticeTickets(w *web.Web, c *edge.Call, author domain.ID) (found []domain.T
 
 // storedNoticeTickets falls back on the latest reports while a shard's leader may not know the query.
 func storedNoticeTickets(w *web.Web, c *edge.Call, author domain.ID) ([]domain.Ticket, error) {
-	if w.Services.Notices != nil && w.HasFormat(domain.Format12) {
+	if w.HasFormat(domain.Format12) {
 		return w.Services.Notices.NoticeTickets(c.Context(), author)
 	}
 

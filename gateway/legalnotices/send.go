@@ -42,7 +42,7 @@ func (g *Handlers) send(c *edge.Call, in *api.NewLegalNotice) (reference domain.
 		n.Language = g.Language(base).Code()
 	}
 	meta, err := c.Meta()
-	if err = cmp.Or(c.RequireNotices(), f.Err(), err); err != nil {
+	if err = cmp.Or(f.Err(), err); err != nil {
 		return reference, err
 	}
 	if in.ShareSender && n.CanShareSender() {
@@ -88,14 +88,13 @@ type formView struct {
 	api.NewLegalNotice
 	Links      string
 	Categories []web.Category
-	CanShare   bool
 	Report     string // the form for a breach of the rules, if the link names a post or comment
 }
 
 // FormPage shows the form. The query can name a post and a comment, or any URL.
 func (g *Handlers) FormPage(c *edge.Call) error {
 	link, err := c.Query("url")
-	if err = cmp.Or(c.RequireNotices(), err); err != nil {
+	if err != nil {
 		return err
 	}
 	v := formView{Links: link}
@@ -111,7 +110,6 @@ func (g *Handlers) FormPage(c *edge.Call) error {
 
 func (g *Handlers) showForm(c *edge.Call, status int, v *formView, f *web.FormErrors) error {
 	v.Categories = web.NoticeCategories()
-	v.CanShare = true
 	return g.Render(c, status, "legal_notice.html",
 		web.View{Title: "Report illegal content", Errors: f, Data: v, Assets: []string{"challenge.js"}})
 }

@@ -13,7 +13,7 @@ import (
 // Erase erases the sender's details from all notices with a reference.
 func (g *Handlers) Erase(c *edge.Call) error {
 	reference, err := c.ID("id")
-	if err = cmp.Or(err, c.RequireNotices()); err != nil {
+	if err != nil {
 		return err
 	}
 	return c.NoContent(g.erase(c, reference))

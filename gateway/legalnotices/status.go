@@ -38,7 +38,7 @@ type linkView struct {
 func (g *Handlers) submission(c *edge.Call) ([]domain.LegalNotice, error) {
 	signed, _ := c.UserValue("signed").(string)
 	reference, ok := domain.SignedNotice(g.Keys.Secret(), signed)
-	if !ok || c.RequireNotices() != nil {
+	if !ok {
 		return nil, edge.NotFound()
 	}
 	all, err := g.Services.Notices.Submission(c.Context(), reference)

@@ -49,7 +49,7 @@ func (g *Handlers) resolve(c *edge.Call, link string) (t domain.NoticeTarget, er
 	at := locate(link, home, string(c.Host()))
 	id, malformed := domain.ParseID(at.name)
 	switch {
-	case at.kind == "u" && g.Services.Profiles != nil:
+	case at.kind == "u":
 		t, err = profileTarget(g.Services.Profiles.UserByHandle(c.Context(), at.name))
 	case malformed != nil:
 	case at.kind == "posts":
@@ -58,7 +58,7 @@ func (g *Handlers) resolve(c *edge.Call, link string) (t domain.NoticeTarget, er
 		t, err = g.itemTarget(c, domain.KindComment, id)
 	case at.kind == "people":
 		t, err = g.itemTarget(c, 0, id)
-	case at.kind == "images" && g.Services.Images != nil:
+	case at.kind == "images":
 		var image domain.ImageUpload
 		if image, err = g.Services.Images.ImageUpload(c.Context(), id); image.Use.Profile {
 			t, err = g.itemTarget(c, 0, image.Owner)

@@ -71,9 +71,9 @@ func (g *Handlers) opinionDefaults(c *edge.Call) domain.ModelSettings {
 	return s
 }
 
-// Opinion reads the card. It returns nil on a space's Rules page, and while the cluster format is too old.
+// Opinion reads the card. It returns nil on a space's Rules page.
 func (g *Handlers) Opinion(c *edge.Call) (*Opinion, error) {
-	if c.Space != nil || g.Services.Models == nil {
+	if c.Space != nil {
 		return nil, nil
 	}
 

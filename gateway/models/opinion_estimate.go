@@ -60,10 +60,6 @@ func (e *callEstimate) budget() int {
 // estimate counts the calls of an endpoint after the enabled ones ahead of it have taken theirs. It returns nil if the
 // history cannot be read.
 func (g *Handlers) estimate(c *edge.Call, ahead []domain.ModelEndpoint, e *domain.ModelEndpoint) *callEstimate {
-	if g.Services.ModelEstimator == nil {
-		return nil
-	}
-
 	ctx, cancel := context.WithTimeout(c.Context(), estimateTime)
 	defer cancel()
 	endpoints := append(slices.Clone(ahead), *e)

@@ -85,9 +85,6 @@ func isUnknown(a *api.ExternalAuthor) bool {
 // addStanding adds the author's strikes and sanctions.
 func (g *Handlers) addStanding(c *edge.Call, out *api.ExternalAuthor, ids domain.OutsideText) (err error) {
 	author := ids.Author().ID
-	if g.Services.Strikes == nil || g.Services.Sanctions == nil {
-		return nil
-	}
 	if out.Strikes, err = g.Services.Strikes.Strikes(c.Context(), ids.Space, author, c.At); err != nil {
 		return err
 	}

@@ -32,7 +32,7 @@ func (g *Handlers) DecideItem(c *edge.Call) error {
 		}
 	}
 	c.AuditDetail("outcome", in.Decision)
-	decided, err := g.Services.CallerDecisions.RecordCallerDecision(c.Context(), cmd)
+	decided, err := g.Services.Moderation.RecordCallerDecision(c.Context(), cmd)
 	if err != nil {
 		return domain.Wrap("moderation.DecideItem", err)
 	}
@@ -64,7 +64,6 @@ func decisionOf(c *edge.Call, in *api.ExternalDecision) (cmd domain.RecordCaller
 	}
 	if cmd.Status == domain.Rejected && in.Policy != "" {
 		cmd.Policy, err = c.Cite(c.Slug(), in.Policy, &cmd.Reason)
-		err = err
 	}
 	if err = cmp.Or(f.Err(), err, domain.CheckReason(cmp.Or(cmd.Reason, in.Reason))); err == nil {
 		cmd.Meta, err = c.Meta()

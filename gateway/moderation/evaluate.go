@@ -22,8 +22,8 @@ const (
 // An Item is an item of the Moderation API, with what only adapters can say about it.
 type Item struct {
 	api.Judged
-	Edit bool              // it replaces earlier content, so rules do not take it for a repetition
-	Chat *domain.ChatEvent // needs [domain.Format8]
+	Edit bool // it replaces earlier content, so rules do not take it for a repetition
+	Chat *domain.ChatEvent
 }
 
 // Evaluate is a batch request of the Moderation API, for handlers that speak another protocol. The caller must be

@@ -83,9 +83,7 @@ func (g *Handlers) verdicts(c *edge.Call, meta domain.Meta, r *request) ([]api.V
 	case !r.batch && decided[0].Conflict:
 		return nil, revisionReused(&decided[0])
 	}
-	if g.Services.LocalModel != nil {
-		g.Services.LocalModel.CompleteChecks(c.Context(), r.texts, decided)
-	}
+	g.Services.Models.CompleteChecks(c.Context(), r.texts, decided)
 	out := make([]api.Verdict, len(decided))
 	for i := range out {
 		out[i] = g.verdict(&decided[i], &r.texts[i])

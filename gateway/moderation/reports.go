@@ -31,7 +31,7 @@ func readReport(c *edge.Call) (*report, error) {
 		return nil, err
 	}
 
-	in.sent, in.invalid = readItem(c, c.Slug(), &in.item)
+	in.sent, in.invalid = readItem(c.Slug(), &in.item)
 	return in, withoutContentFaults(in.invalid)
 }
 
@@ -90,7 +90,7 @@ func (g *Handlers) passNotice(c *edge.Call, in *report) error {
 	notices := []domain.LegalNotice{edge.NoticeOf(&f, in.Notice, in.Reason, "notice.", "reason")}
 	notices[0].External = true
 	meta, err := c.Meta()
-	if err = cmp.Or(c.RequireNotices(), f.Err(), err); err == nil {
+	if err = cmp.Or(f.Err(), err); err == nil {
 		err = c.ChargeSpace(1)
 	}
 	if err != nil {

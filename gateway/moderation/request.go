@@ -97,7 +97,7 @@ func (r *request) validate(c *edge.Call) {
 	r.valid = make([]*item, 0, len(r.items))
 	r.texts = make([]domain.JudgeText, 0, len(r.items))
 	for i := range r.items {
-		text, err := readItem(c, r.space, &r.items[i])
+		text, err := readItem(r.space, &r.items[i])
 		r.items[i].err = err
 		if !text.Keep { // a stateless check opens no ticket
 			text.Context = nil
@@ -109,15 +109,12 @@ func (r *request) validate(c *edge.Call) {
 	}
 }
 
-// readItem is [textOf] for what the cluster's format supports.
-func readItem(c *edge.Call, space string, in *item) (domain.JudgeText, error) {
-	if in.Author.Established {
-		in.Author.Established = true // likewise
-	}
+// readItem is [textOf] with the signals that follow from the parent text.
+func readItem(space string, in *item) (domain.JudgeText, error) {
 
 	text, err := textOf(space, in)
 	if err == nil {
-		markOnTopic(c, &text)
+		markOnTopic(&text)
 	}
 	dropRepeatedParent(&text)
 	return text, err
@@ -132,23 +129,8 @@ func dropRepeatedParent(t *domain.JudgeText) {
 	}
 }
 
-// checkFormat refuses the fields that a cluster before [domain.Format9] cannot store.
-func checkFormat(c *edge.Call, t *domain.JudgeText) error {
-	switch {
-	case t.Text.Type != "":
-		return domain.InvalidField("type", "Types require a completed cluster upgrade.")
-	case t.Signals != nil && t.Signals.ItemAttributes != nil:
-		return domain.InvalidField("attributes", "Attributes require a completed cluster upgrade.")
-	case t.Context != nil:
-		return domain.InvalidField("context", "Context requires a completed cluster upgrade.")
-	case t.Text.Title != "" && t.Text.Text == "" && t.Text.Images == nil:
-		return domain.InvalidField("text", "A title without text requires a completed cluster upgrade.")
-	}
-	return nil
-}
-
 // markOnTopic sets [domain.Signals.OnTopicLink]. The parent stands for the thread.
-func markOnTopic(c *edge.Call, t *domain.JudgeText) {
+func markOnTopic(t *domain.JudgeText) {
 	parent := t.Text.ParentText
 	text := t.Text.Text
 	if parent != "" && topic.HasLink(text) && topic.Related(parent, text) {

@@ -58,7 +58,7 @@ func parseMailboxToken(secret []byte, token string) (s mailboxSubscription, ok b
 }
 
 // guestUnsubscribePath returns the link for an email to a guest. Older nodes can read only a link that names the guest.
-func (g *Handlers) guestUnsubscribePath(guest domain.ID, s mailboxSubscription) string {
+func (g *Handlers) guestUnsubscribePath(s mailboxSubscription) string {
 	return "/unsubscribe?token=" + s.token(g.Keys.Secret())
 }
 

@@ -79,7 +79,7 @@ func (g *Handlers) sendConfirmation(ctx context.Context, u *domain.User, m *doma
 func (g *Handlers) composeConfirmation(ctx context.Context, u *domain.User, e *domain.GuestEmail,
 	s *subject) domain.EmailMessage {
 	u.Emails.Language = e.Language
-	unsubscribe := g.guestUnsubscribePath(u.ID, mailboxSubscription{space: s.slug, address: e.Address, request: true})
+	unsubscribe := g.guestUnsubscribePath(mailboxSubscription{space: s.slug, address: e.Address, request: true})
 	c := g.composerFor(ctx, u, unsubscribe, s.space)
 
 	title := "Get replies to your comment"

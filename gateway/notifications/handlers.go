@@ -17,7 +17,7 @@ import (
 // Handlers serve the routes for follows, mention suggestions and email settings, and send notification emails.
 type Handlers struct {
 	*web.Web
-	mailer edge.MessageMailer // nil: this node sends no notification emails
+	mailer edge.Mailer // nil: this node sends no notification emails
 	outbox account.NotificationOutbox
 }
 
@@ -25,13 +25,9 @@ type Handlers struct {
 func New(w *web.Web) *Handlers {
 	g := &Handlers{Web: w}
 	g.outbox = account.NewNotificationOutbox(w.Edge, g.send)
-	if w.Services.NotificationQueue != nil {
-		g.mailer, _ = w.Services.Mail.(edge.MessageMailer)
-	}
-	if w.Services.Profiles != nil {
-		w.Services.Posts = mentioningPosts{w.Services.Posts, g}
-		w.Services.Comments = mentioningComments{w.Services.Comments, g}
-	}
+	g.mailer = w.Services.Mail
+	w.Services.Posts = mentioningPosts{w.Services.Posts, g}
+	w.Services.Comments = mentioningComments{w.Services.Comments, g}
 	return g
 }
 

@@ -30,9 +30,6 @@ func (d *dispatcher) sanction(e *domain.SanctionChanged) error {
 // byBan reports whether a change of an item is part of a ban's removal of content or of its undo. The author gets one
 // email about the ban, and none for each item.
 func (d *dispatcher) byBan(ev *domain.Event, space string) (bool, error) {
-	if !d.HasSanctions() {
-		return false, nil
-	}
 	all, err := d.Services.Sanctions.SanctionsOf(d.ctx, ev.Author)
 	return slices.ContainsFunc(all, func(s domain.Sanction) bool {
 		return s.Removal.State != 0 && s.Covers(space) && (fresh(s.CreatedAt, ev) || fresh(s.LiftedAt, ev))

@@ -79,7 +79,7 @@ func (g *Handlers) send(ctx context.Context, m *domain.Mail, begin func() error)
 	}
 	unsubscribe := g.unsubscribePath(subscription{u.ID, categories})
 	if u.Guest {
-		unsubscribe = g.guestUnsubscribePath(u.ID, mailboxSubscription{space: entries[0].slug, address: u.Email})
+		unsubscribe = g.guestUnsubscribePath(mailboxSubscription{space: entries[0].slug, address: u.Email})
 	}
 	message := g.composerFor(ctx, &u, unsubscribe, space).compose(m, entries)
 	message.To = u.Email
@@ -216,7 +216,7 @@ func (g *Handlers) decisionEntry(ctx context.Context, u *domain.User, n *domain.
 	} else if s.Kind != domain.NoticeApproved {
 		s.text = ""
 	}
-	if s.decision.Status == domain.Rejected && g.Services.Strikes != nil {
+	if s.decision.Status == domain.Rejected {
 		s.statement = g.StatementIn(s.decision.Statement(), u.Emails.Language)
 	}
 	return &s.entry, err

@@ -113,8 +113,6 @@ func (g *Handlers) changeSettings(c *edge.Call, in *api.EmailSettings) (now doma
 	if err := faults.Err(); err != nil {
 		return now, err
 	}
-	if to.Enabled()&^domain.EmailAll != 0 {
-	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return now, err
 	}

@@ -51,7 +51,7 @@ func (g *Handlers) suggest(c *edge.Call, post domain.ID) error {
 	if !post.IsZero() {
 		err = s.addParticipants(post)
 	}
-	if err == nil && s.prefix != "" && g.Services.Profiles != nil {
+	if err == nil && s.prefix != "" {
 		err = s.addOthers()
 	}
 	if err != nil {

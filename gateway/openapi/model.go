@@ -80,7 +80,6 @@ type Operation struct {
 	BodyLimit   int                   `yaml:"x-body-limit"` // bytes
 	Recent      bool                  `yaml:"x-recent-password"`
 	KeyScope    string                `yaml:"x-key-scope"`
-	Deprecated  bool                  `yaml:"deprecated"`
 	Parameters  []Parameter           `yaml:"parameters"`
 	Body        *Body                 `yaml:"requestBody"`
 	Responses   Map[Response]         `yaml:"responses"`

@@ -41,8 +41,8 @@ info:
 
     ## Responses
     Field names are lowerCamelCase, timestamps are RFC 3339 in UTC, and IDs are 26-character strings. Later versions may add response
-    fields, so ignore fields that you do not recognize. Responses are not cacheable unless their headers allow it. Deprecated operations
-    return a `Deprecation` header; see [Versions](/docs/versions).
+    fields, so ignore fields that you do not recognize. [Versioning](/docs/versions) says what else may change. Responses are
+    not cacheable unless their headers allow it.
 
     **Pagination.** List operations return `{"items": […], "next": "…"}`. To get the next page, repeat the request with `cursor` set to
     the value of `next`. The last page has no `next`. A cursor is valid only for the same list, filter and user. List responses include

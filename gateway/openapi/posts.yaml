@@ -32,24 +32,6 @@ paths:
                 createdAt: '2026-11-23T12:02:00Z'
                 commentCount: 0
         '409': {$ref: '#/components/responses/Conflict'}
-    get:
-      operationId: listPosts
-      deprecated: true
-      tags: [Posts]
-      summary: List posts (deprecated)
-      description: Returns posts, newest first. Use `GET /api/feed` instead, which behaves the same way.
-      parameters:
-        - {$ref: '#/components/parameters/Limit'}
-        - {$ref: '#/components/parameters/Cursor'}
-        - {$ref: '#/components/parameters/AuthorOf'}
-        - {$ref: '#/components/parameters/Ids'}
-        - {$ref: '#/components/parameters/IfNoneMatch'}
-        - {$ref: '#/components/parameters/AllowStale'}
-        - {$ref: '#/components/parameters/InSpace'}
-      responses:
-        '200': {$ref: '#/components/responses/PostList'}
-        '304': {$ref: '#/components/responses/NotModified'}
-        '404': {$ref: '#/components/responses/NotFound'}
   /api/posts/{post}:
     parameters: [{$ref: '#/components/parameters/PostId'}]
     get:

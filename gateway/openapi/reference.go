@@ -36,7 +36,6 @@ type OperationDoc struct {
 	Bodies                    []MediaDoc
 	Responses                 []ResponseDoc
 	Curl                      string
-	Deprecated                bool
 	Target, Sample            string // path and body of the example, if it is JSON
 	Matches, Sendable         bool   // needs If-Match; can be tried from a page
 }
@@ -48,13 +47,10 @@ func (d OperationDoc) At(address string) OperationDoc {
 }
 
 // leadingOperations are listed first, in this order, because new users need them first. The others follow in source
-// order, with deprecated operations last.
+// order.
 var leadingOperations = []string{"signUp", "createToken", "getMe", "signIn", "signOut", "editMe", "listNames"}
 
 func displayRank(op OperationDoc) int {
-	if op.Deprecated {
-		return len(leadingOperations) + 1
-	}
 	if i := slices.Index(leadingOperations, op.ID); i >= 0 {
 		return i
 	}
@@ -135,7 +131,6 @@ func (m *Model) operationDoc(op *Operation) OperationDoc {
 		Description: prose(op.Description),
 		Access:      accessWords(op),
 		Curl:        curl(op),
-		Deprecated:  op.Deprecated,
 		Target:      examplePath(op),
 		Sendable:    op.ID != "streamEvents" && op.ID != "makeBackup",
 	}

@@ -340,34 +340,6 @@ paths:
               schema: {$ref: '#/components/schemas/Ticket'}
               example: {id: 026g38g89e8y0wf10f22s1pghm, kind: report, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 06p038g88zm60p8em2bqvgmsng, text: This is advertising., createdAt: '2026-11-23T12:05:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4, escalatedAt: '2026-11-23T12:12:00Z'}
         '409': {$ref: '#/components/responses/Conflict'}
-  /api/tickets/{id}/appeal:
-    parameters: [{$ref: '#/components/parameters/TicketId'}]
-    post:
-      operationId: appealTicket
-      deprecated: true
-      tags: [Tickets]
-      summary: Appeal a rejection (deprecated)
-      description: |
-        Appeals the rejection of the item that the ticket is about. Only the item's author can appeal, and only once per
-        decision. Use `POST /api/tickets` instead, which takes the item and does not require an existing ticket.
-      parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
-      requestBody:
-        required: true
-        content:
-          application/json:
-            schema: {$ref: '#/components/schemas/TicketText'}
-            example: {text: It has one link only.}
-      responses:
-        '201':
-          description: The new ticket for the appeal.
-          headers:
-            ETag: {$ref: '#/components/headers/ETag'}
-            Location: {$ref: '#/components/headers/Location'}
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/Ticket'}
-              example: {id: 08w038g89s8g1hbfgedt6qna70, kind: appeal, state: open, subjectKind: comment, subject: 03a038g896yj1jkb91b97w84tg, revision: 1, author: 0d8g38g88vz00mpm4aw6ne0za4, text: It has one link only., createdAt: '2026-11-23T12:20:00Z', opener: 0d8g38g88vz00mpm4aw6ne0za4}
-        '409': {$ref: '#/components/responses/Conflict'}
   /api/users/{id}/history:
     parameters: [{$ref: '#/components/parameters/UserId'}]
     get:

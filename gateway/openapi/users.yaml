@@ -104,20 +104,6 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Empty'}
               example: {}
-  /api/users/currentuser:
-    get:
-      operationId: currentUser
-      deprecated: true
-      tags: [Account]
-      summary: Get the current user
-      parameters: [{$ref: '#/components/parameters/AllowStale'}]
-      responses:
-        '200':
-          description: The authenticated user, or null if the request is not authenticated.
-          content:
-            application/json:
-              schema: {$ref: '#/components/schemas/CurrentUser'}
-              example: {currentUser: *ann}
   /api/users/me:
     get:
       operationId: getMe
@@ -454,14 +440,6 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Role'}
           description: The complete set of roles for the user. The `user` role is always included.
-    CurrentUser:
-      type: object
-      required: [currentUser]
-      properties:
-        currentUser:
-          oneOf:
-            - {$ref: '#/components/schemas/User'}
-            - {type: 'null'}
     CSRFToken:
       type: object
       required: [csrfToken]

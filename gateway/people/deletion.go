@@ -74,9 +74,6 @@ func (g *Handlers) DeleteForm(c *edge.Call) error {
 // deletePerson deletes the account first, so that a refusal loses no content and the user cannot add more. For an
 // account that is deleted already, it starts the erasure of the content that remains.
 func (g *Handlers) deletePerson(c *edge.Call, id domain.ID, content domain.ContentErasure) error {
-	if content.Pending() && g.Services.ContentEraser == nil {
-		return edge.NotFound()
-	}
 	if err := g.account.DeleteAccountOf(c, id, content); err != nil || !content.Pending() {
 		return err
 	}
@@ -97,7 +94,7 @@ func (g *Handlers) awaitErasure(ctx context.Context, id domain.ID, content domai
 // personWithErasure is personOf, with the progress of the account's erasure for operators.
 func (g *Handlers) personWithErasure(c *edge.Call, u *domain.User) (api.Person, error) {
 	p := personOf(c, u)
-	if !u.Erasure.Pending() || !c.IsOperator() || g.Services.ContentEraser == nil {
+	if !u.Erasure.Pending() || !c.IsOperator() {
 		return p, nil
 	}
 
@@ -112,6 +109,5 @@ func (g *Handlers) personWithErasure(c *edge.Call, u *domain.User) (api.Person, 
 // erasureStopped reports whether an account's erasure waits for an operator to retry it.
 func (g *Handlers) erasureStopped(account domain.ID) bool {
 	id := domain.ContentErasureJob(account).ID
-	return g.Services.Jobs != nil &&
-		slices.ContainsFunc(g.Services.Jobs.StoppedJobs(), func(job domain.StoppedJob) bool { return job.ID == id })
+	return slices.ContainsFunc(g.Services.Jobs.StoppedJobs(), func(job domain.StoppedJob) bool { return job.ID == id })
 }

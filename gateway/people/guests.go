@@ -12,7 +12,7 @@ import (
 // of an erasure request. The read model does not have these addresses. During an outage, the search does without them.
 func (g *Handlers) addGuestsWithEmail(c *edge.Call, found *domain.PeoplePage, text string) {
 	address, err := domain.NormalizeEmail(text)
-	if err != nil || g.Services.Notifications == nil {
+	if err != nil {
 		return
 	}
 

@@ -147,9 +147,6 @@ func (p *personView) allowPartial(err error) error {
 // markPermanentBans clears the end dates in the view that stand for a permanent ban. The account stores such a ban as a
 // long suspension: see [domain.Sanction.SuspensionEnd].
 func (g *Handlers) markPermanentBans(c *edge.Call, out *personView) error {
-	if !g.HasSanctions() {
-		return nil
-	}
 	sanctions, err := g.Services.Sanctions.SanctionsOf(c.Context(), out.ID)
 	if err != nil {
 		return out.allowPartial(err)

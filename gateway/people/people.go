@@ -126,8 +126,8 @@ func (g *Handlers) Get(c *edge.Call) error {
 	return c.Reply(200, &out)
 }
 
-// tolerateUnavailable reports whether an optional read succeeded, and drops Unavailable errors. An unreachable shard,
-// or a node on an older release, must not hide the rest of a user's data.
+// tolerateUnavailable reports whether an optional read succeeded, and drops Unavailable errors. An unreachable shard
+// must not hide the rest of a user's data.
 func tolerateUnavailable(err error) (bool, error) {
 	if domain.KindOf(err) == domain.Unavailable {
 		return false, nil
@@ -144,9 +144,7 @@ func (g *Handlers) suspend(c *edge.Call, cmd domain.Suspend) (domain.User, error
 		return u, domain.Wrap("gateway.suspend", err)
 	}
 	g.RoleChanged(u.ID)
-	if g.HasSanctions() {
-		_ = g.Services.Sanctions.FollowSuspension(c.Context(), u, c.At) // after a failure, the event does the same
-	}
+	_ = g.Services.Sanctions.FollowSuspension(c.Context(), u, c.At) // after a failure, the event does the same
 	event := "suspension ended"
 	until := ""
 	if !cmd.Until.IsZero() {

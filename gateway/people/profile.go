@@ -96,7 +96,7 @@ func activityReader(c *edge.Call, author domain.ID) domain.SpaceReader {
 
 func (g *Handlers) visibleUser(c *edge.Call) (domain.User, error) {
 	handle, _ := c.UserValue("handle").(string)
-	if !g.HasProfiles() || domain.CheckHandle(handle) != nil {
+	if domain.CheckHandle(handle) != nil {
 		return domain.User{}, edge.NotFound()
 	}
 	u, err := g.Services.Profiles.UserByHandle(c.Context(), handle)

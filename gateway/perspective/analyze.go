@@ -45,7 +45,7 @@ func (g *Handlers) analyze(c *edge.Call, r *request) (any, error) {
 	}
 
 	a := &analysis{request: r, scorers: by, names: names, answer: answer{Token: r.Token}}
-	a.dropIn = g.Services.Site != nil && g.Services.Site.Site().Perspective.DropIn
+	a.dropIn = g.Services.Site.Site().Perspective.DropIn
 
 	err = g.fillAnswer(c.Context(), a)
 	g.reportGaps(c, a)

@@ -13,7 +13,7 @@ import (
 
 // fixedScorers gives every text the same outcomes. The model is off if it has no labels.
 type fixedScorers struct {
-	edge.LocalModel
+	domain.ModelService
 	rule, model domain.RuleOutcome
 }
 
@@ -69,7 +69,7 @@ func TestSourcesOfScores(t *testing.T) {
 		g := New(new(edge.Edge))
 		g.Config.ToxicityModule = builtin
 		g.Services.Scorer = fixedScorers{rule: tc.rule}
-		g.Services.LocalModel = fixedScorers{model: tc.model}
+		g.Services.Models = fixedScorers{model: tc.model}
 
 		a := &analysis{request: new(request), names: []string{"INSULT", "TOXICITY"}, dropIn: true}
 		a.Comment.Text = tc.text

@@ -73,7 +73,7 @@ func (g *Handlers) reportGaps(c *edge.Call, a *analysis) {
 			"language", gap.Language, "remedy", a.remedy(gap))
 	}
 
-	if len(due) > 0 && g.Services.Site != nil {
+	if len(due) > 0 {
 		go g.storeGaps(c.FreshMeta(), due) // scoring must not wait for a quorum
 	}
 }

@@ -150,7 +150,7 @@ func TestLanguagesOfTheBuiltinRule(t *testing.T) {
 
 	model := outcomeWith(domain.Digest{}, 6700, standardAttributes[:]...)
 	model.LabelScores[slices.Index(model.Labels, "INSULT")] = 9300
-	g.Services.LocalModel = fixedScorers{model: model}
+	g.Services.Models = fixedScorers{model: model}
 	check(true, "Sei un idiota.", "", both, "it INSULT+ TOXICITY+")
 	check(true, "Muchas gracias, amigo", "es", both, "es INSULT+ TOXICITY")
 	check(true, "Cállate, gilipollas", "", "INSULT", "en INSULT+")

@@ -15,9 +15,7 @@ type scorers struct {
 }
 
 func (g *Handlers) scorers(ctx context.Context) (s scorers, err error) {
-	if g.Services.LocalModel != nil {
-		s.model, s.modelLanguages = g.Services.LocalModel.LocalSettings(ctx)
-	}
+	s.model, s.modelLanguages = g.Services.Models.LocalSettings(ctx)
 	s.ruleLanguages, err = g.Services.Scorer.Languages()
 	return s, err
 }
@@ -35,7 +33,7 @@ func (g *Handlers) consultModel(ctx context.Context, a *analysis,
 		return nil, nil
 	}
 
-	outcomes, failure := g.Services.LocalModel.ScoreLocally(ctx, a.model, a.language, a.texts)
+	outcomes, failure := g.Services.Models.ScoreLocally(ctx, a.model, a.language, a.texts)
 	if failure == "" {
 		return outcomes, nil
 	}

@@ -49,14 +49,11 @@ func replySet(c *edge.Call, set *domain.PolicySet) error {
 func (g *Handlers) List(c *edge.Call) error { return replySet(c, g.Policies(c.Slug())) }
 
 func (g *Handlers) change(c *edge.Call, cmd domain.ChangePolicies) (set *domain.PolicySet, err error) {
-	if g.Services.Policies == nil {
-		return nil, edge.NotFound()
-	}
 	if cmd.Meta, err = c.Meta(); err != nil {
 		return nil, err
 	}
 	cmd.By, cmd.Space = c.Caller.Principal(), c.Slug()
-	set, err = g.Services.Policies.ChangePolicies(c.Context(), cmd)
+	set, err = g.Services.Site.ChangePolicies(c.Context(), cmd)
 	return set, domain.Wrap("policies.change", err)
 }
 
@@ -124,14 +121,8 @@ func (g *Handlers) ChangeStrikeSettings(c *edge.Call) error {
 
 // versions returns the versions of a policy that a space has written, then the server's, each newest first.
 func (g *Handlers) versions(c *edge.Call, space, id string) (all []domain.Policy, err error) {
-	if g.Services.Policies == nil {
-		if p := g.Policies(space).Find(id); p != nil {
-			return []domain.Policy{*p}, nil
-		}
-		return nil, edge.NotFound()
-	}
 	for _, owner := range slices.Compact([]string{space, domain.FirstSpace}) {
-		some, err := g.Services.Policies.PolicyVersions(c.Context(), owner, id)
+		some, err := g.Services.Site.PolicyVersions(c.Context(), owner, id)
 		if err != nil {
 			return nil, domain.Wrap("policies.versions", err)
 		}

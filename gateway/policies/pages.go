@@ -39,8 +39,6 @@ func (g *Handlers) VersionsPage(c *edge.Call) error {
 type adminPage struct {
 	Policies   []domain.Policy
 	Inherited  bool
-	Available  bool // the cluster format has policies
-	Learns     bool // and learned models
 	Days       string
 	CountRules bool
 	Thresholds []thresholdRow
@@ -70,8 +68,6 @@ func (g *Handlers) AdminPage(c *edge.Call) error {
 func (g *Handlers) showAdmin(c *edge.Call, status int, page adminPage, f *web.FormErrors) error {
 	set := g.Policies(c.Slug())
 	page.Policies, page.Inherited, page.Kinds = set.Policies, set.Space != c.Slug(), domain.StrikeSanctionKinds()
-	page.Learns = g.Services.Learning != nil
-	page.Available = true
 	if len(page.Thresholds) < domain.MaxStrikeThresholds {
 		page.Thresholds = append(page.Thresholds, thresholdRow{Length: web.DurationOf("", 24, time.Hour)})
 	}

@@ -34,9 +34,6 @@ func (g *Handlers) statement(c *edge.Call) (*domain.Statement, error) {
 // findStatement takes the ID of one of the caller's own posts or comments, of a sanction, of a decision, or of the
 // ticket that records a removal from a profile.
 func (g *Handlers) findStatement(c *edge.Call, id domain.ID) (*domain.Statement, error) {
-	if g.Services.Strikes == nil {
-		return nil, edge.NotFound()
-	}
 	own, err := g.Services.Moderation.Decisions(c.Context(), c.Caller.User, id)
 	if err != nil {
 		return nil, err
@@ -47,10 +44,8 @@ func (g *Handlers) findStatement(c *edge.Call, id domain.ID) (*domain.Statement,
 			break
 		}
 	}
-	if g.hasSanctions() {
-		if s, err := g.Services.Sanctions.Sanction(c.Context(), id); domain.KindOf(err) != domain.NotFound {
-			return s.Statement(), err
-		}
+	if s, err := g.Services.Sanctions.Sanction(c.Context(), id); domain.KindOf(err) != domain.NotFound {
+		return s.Statement(), err
 	}
 	s, err := g.Services.Strikes.Statement(c.Context(), id)
 	if domain.KindOf(err) != domain.NotFound {
@@ -62,10 +57,6 @@ func (g *Handlers) findStatement(c *edge.Call, id domain.ID) (*domain.Statement,
 		err = edge.NotFound()
 	}
 	return t.ProfileStatement(), err
-}
-
-func (g *Handlers) hasSanctions() bool {
-	return g.Services.Sanctions != nil
 }
 
 type statementPage struct {
@@ -124,7 +115,7 @@ func (g *Handlers) StandingPage(c *edge.Call) error {
 	const op = "policies.StandingPage"
 	records, err := g.StrikeRecords(c, c.Caller.User, edge.SpaceSet{All: true})
 	var sanctions []domain.Sanction
-	if err == nil && g.hasSanctions() {
+	if err == nil {
 		sanctions, err = g.Services.Sanctions.SanctionsOf(c.Context(), c.Caller.User)
 	}
 	if err != nil {

@@ -49,10 +49,8 @@ func (g *Handlers) SamplePage(c *edge.Call) error {
 func (g *Handlers) show(c *edge.Call, status int, one *api.QualitySample, f *web.FormErrors) (err error) {
 	rates, _ := g.Site().Quality.Rates(c.Slug())
 	page := reviewPage{One: one, On: rates != domain.QualityRates{} || (c.Space != nil && c.Space.Trial)}
-	if g.available(c) == nil {
-		if page.QualitySamples, err = g.list(c, domain.Page{Limit: pageSize}); err != nil {
-			return err
-		}
+	if page.QualitySamples, err = g.list(c, domain.Page{Limit: pageSize}); err != nil {
+		return err
 	}
 	if len(page.Items) > 0 {
 		if one == nil {

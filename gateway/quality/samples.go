@@ -21,14 +21,6 @@ type Handlers struct {
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{Web: w} }
 
-// available returns an error unless the cluster has quality sampling.
-func (g *Handlers) available(c *edge.Call) error {
-	if g.Services.Quality == nil || g.Services.Site == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 func queryOf(c *edge.Call) domain.QualityQuery {
 	return domain.QualityQuery{Space: c.Slug(), Reviewer: c.Caller.User, At: c.At}
 }
@@ -105,9 +97,6 @@ func (g *Handlers) list(c *edge.Call, p domain.Page) (api.QualitySamples, error)
 func (g *Handlers) sample(c *edge.Call) (s domain.QualitySample, shown api.QualitySample, err error) {
 	id, err := c.ID("id")
 	if err == nil {
-		err = g.available(c)
-	}
-	if err == nil {
 		s, err = g.Services.Quality.QualitySample(c.Context(), queryOf(c), id)
 	}
 	if err == nil {
@@ -128,7 +117,7 @@ func (g *Handlers) review(c *edge.Call, outcome string) (shown api.QualitySample
 		return shown, domain.InvalidField("outcome", "The outcome must be approve or reject.")
 	}
 	if cmd.ID, cmd.Meta, err = c.Command(nil); err == nil {
-		err = g.available(c)
+		err = nil
 	}
 	if err != nil {
 		return shown, err
@@ -185,9 +174,6 @@ func (g *Handlers) correct(c *edge.Call) (ticket domain.ID, err error) {
 
 // List returns the open samples that the caller may review.
 func (g *Handlers) List(c *edge.Call) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
 	scope := "quality/" + c.Slug()
 	p, err := c.Page(scope)
 	if err != nil {

@@ -55,9 +55,6 @@ func ratesOf(in api.QualityRates) (domain.QualityRates, error) {
 
 // change sets the rates of the request's space, or deletes them if in is nil.
 func (g *Handlers) change(c *edge.Call, in *api.QualityRates) (s api.QualitySettings, err error) {
-	if err := g.available(c); err != nil {
-		return s, err
-	}
 	change := &domain.QualityChange{Space: c.Slug(), Inherit: in == nil}
 	if in != nil {
 		if change.Rates, err = ratesOf(*in); err != nil {

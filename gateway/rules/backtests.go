@@ -178,9 +178,7 @@ func (g *Handlers) queueBacktest(c *edge.Call, in *backtestInput) (b domain.Back
 	cmd.Limits = in.Limits
 	if in.Limits != nil {
 		_, most := g.Services.Plugins.Limits()
-		// The control service also checks the format, but an older leader would drop the field.
-		err := in.Limits.Within(most)
-		if err != nil {
+		if err := in.Limits.Within(most); err != nil {
 			return b, err
 		}
 	}

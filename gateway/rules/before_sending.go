@@ -12,7 +12,7 @@ type markView struct {
 	Refusal string // why the rule cannot be marked
 }
 
-// Mark returns nil if the cluster cannot mark rules yet, or if no version of the plugin can run.
+// Mark returns nil if no version of the plugin can run.
 func (p *pluginTop) Mark() *markView {
 	deciding := p.First()
 	if deciding == nil {

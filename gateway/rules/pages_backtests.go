@@ -76,12 +76,9 @@ func (g *Handlers) BacktestForm(c *edge.Call) error {
 	}
 	b, err := g.backtestFrom(c, name, f)
 	if err != nil {
-		if !f.Values.Has("onFailure") { // only earlier releases send the whole JSON form
-			f = nil
-		}
 		return g.RedisplayForm(c, err, func(status int,
 			fs *web.FormErrors) error {
-			return g.showPlugin(c, status, f, fs)
+			return g.showPlugin(c, status, nil, fs)
 		})
 	}
 	return c.SeeOther("/plugins/backtests/" + b.ID.String() + web.InSpace(b.Space))

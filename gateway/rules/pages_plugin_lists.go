@@ -63,18 +63,11 @@ func (p *listsPage) Hint() string {
 	return "Words and phrases. A trailing * matches any ending."
 }
 
-// ListsPage shows a rule's lists. The parameter "text" of earlier releases leads to the page that tries a comment.
+// ListsPage shows a rule's lists.
 func (g *Handlers) ListsPage(c *edge.Call) error {
 	p, err := g.listsPage(c, nil)
 	if err != nil {
 		return err
-	}
-	text, err := c.Query("text")
-	if err != nil {
-		return err
-	}
-	if text != "" && p.Judges() {
-		return c.SeeOther(p.URL("/try", "text", text))
 	}
 	return g.showLists(c, http.StatusOK, p, nil)
 }

@@ -121,7 +121,7 @@ type nodeCell struct {
 // nodeRules reports which nodes run the current rule set, and which versions they have. A rule set is prepared
 // atomically, so a node with the current set has every version in it.
 func (g *Handlers) nodeRules(c *edge.Call, p *pluginTop) ([]nodeRules, error) {
-	if g.Services.Cluster == nil || p.Rule == nil {
+	if p.Rule == nil {
 		return nil, nil
 	}
 	status, err := g.cluster.ClusterStatus(c)

@@ -25,7 +25,6 @@ const tuningPath = "/admin/tuning"
 type tuningPage struct {
 	Budget, Days string // as they were typed
 	Periods      []string
-	Available    bool
 	Shadows      []*pluginCard // the rules with thresholds that have a shadow
 	Sampling     api.QualityRates
 	OpenSamples  int
@@ -56,12 +55,11 @@ func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Fo
 	days, _ := c.Query("days")
 	rates, _ := g.Site().Quality.Rates(c.Slug())
 	p := tuningPage{
-		Budget:    budget,
-		Days:      cmp.Or(days, strconv.Itoa(defaultTuningDays)),
-		Tuning:    t,
-		space:     c.Slug(),
-		Periods:   []string{"7", "14", "28", "56", "84"},
-		Available: true,
+		Budget:  budget,
+		Days:    cmp.Or(days, strconv.Itoa(defaultTuningDays)),
+		Tuning:  t,
+		space:   c.Slug(),
+		Periods: []string{"7", "14", "28", "56", "84"},
 		Sampling: api.QualityRates{
 			AllowedPercent:   float64(rates.Allowed) / perPercent,
 			StoppedPercent:   float64(rates.Stopped) / perPercent,
@@ -77,7 +75,7 @@ func (g *Handlers) showTuning(c *edge.Call, status int, t *api.Tuning, f *web.Fo
 			p.Shadows = append(p.Shadows, p.Card(r.Name))
 		}
 	}
-	if t != nil && t.Status == api.TuningTooFewSamples && g.Services.Quality != nil {
+	if t != nil && t.Status == api.TuningTooFewSamples {
 		counts, err := g.Services.Quality.CountQuality(c.Context(), c.Slug(), c.At, c.At)
 		if err != nil {
 			return domain.Wrap(op, err)

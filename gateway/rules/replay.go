@@ -38,7 +38,7 @@ func (g *Handlers) replay(c *edge.Call) (domain.Replay, error) {
 		case !allowed:
 			r.LogsWithheld = r.LogsWithheld || fellBack || len(o.Logs) > 0
 			o.Logs = nil
-		case fellBack && g.Services.RuleDebugger != nil:
+		case fellBack:
 			failed, _ := g.Services.RuleDebugger.FailureLog(c.Context(), id, o.Rule) // the replay stands without it
 			o.Logs = append(failed, o.Logs...)
 		}
@@ -78,8 +78,6 @@ func (g *Handlers) DecisionTest(c *edge.Call) error {
 		return err
 	case identifiers != "" && identifiers != "replace" && identifiers != "keep":
 		return domain.InvalidField("identifiers", "The value must be replace or keep.")
-	case g.Services.RuleDebugger == nil:
-		return edge.NotFound()
 	}
 
 	test, err := g.Services.RuleDebugger.Test(c.Context(), id, rule, identifiers == "keep")

@@ -93,7 +93,3 @@ func replayRuleForm(c *edge.Call, _ *domain.StoredReply) error {
 	}
 	return web.RedirectWithFlash(c, page+web.InSpace(c.Slug()), "noted")
 }
-
-func replaySpaceForm(c *edge.Call, _ *domain.StoredReply) error {
-	return web.RedirectWithFlash(c, web.LinkToSpace(c.Slug())+"/rules", "noted")
-}

@@ -157,9 +157,6 @@ func (g *Handlers) pageRoutes() []edge.Route {
 			Where: edge.InQuery},
 		{Method: "GET", Pattern: "/plugins/{name}/conditions", Handler: g.ConditionsPage, Page: true,
 			Access: edge.Operator},
-		{Method: "POST", Pattern: "/plugins/{name}/conditions", Form: g.ConditionsForm, Page: true,
-			Access: edge.Operator, RecentAuth: true, Audit: "rule.change", Limit: edge.RuleLimit,
-			Timeout: edge.ImportExpiry, Replay: replayRuleForm},
 		{Method: "GET", Pattern: "/plugins/{name}/agreement", Handler: g.AgreementPage, Page: true,
 			Access: edge.Operator, Where: edge.InQuery},
 		{Method: "GET", Pattern: "/plugins/{name}/train", Handler: g.TrainingPage, Page: true, Access: edge.Operator},
@@ -210,8 +207,5 @@ func (g *Handlers) pageRoutes() []edge.Route {
 		{Method: "GET", Pattern: "/decisions", Handler: g.DecisionsPage, Page: true, Access: edge.Operator},
 		{Method: "GET", Pattern: "/decisions/{id}/replay", Handler: g.ReplayPage, Page: true, Access: edge.Operator},
 		{Method: "GET", Pattern: "/spaces/{space}/rules", Handler: g.PluginsPage, Page: true, Access: edge.Operator},
-		{Method: "POST", Pattern: "/spaces/{space}/rules", Form: g.SpaceForm, Page: true, Access: edge.Operator,
-			RecentAuth: true, Audit: "rule.change", Limit: edge.RuleLimit, Timeout: edge.ImportExpiry,
-			Replay: replaySpaceForm},
 	}
 }

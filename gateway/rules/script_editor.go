@@ -31,15 +31,6 @@ func (g *Handlers) BacktestScript(c *edge.Call, r *domain.Rule, module, config [
 	return g.Backtest(c, c.Slug(), change)
 }
 
-// QueueBacktest starts a backtest of a version on all stored content, and redirects to its page.
-func (g *Handlers) QueueBacktest(c *edge.Call, v *domain.PluginVersion, config []byte) error {
-	b, err := g.queueBacktest(c, &backtestInput{Rule: v.Name, Digest: v.Digest, Config: config})
-	if err != nil {
-		return err
-	}
-	return c.SeeOther("/plugins/backtests/" + b.ID.String())
-}
-
 // StartShadow gives a rule a shadow, and redirects to the plugin's page. For a new rule, only the name is set.
 func (g *Handlers) StartShadow(c *edge.Call, r *domain.Rule, shadow *domain.Candidate) error {
 	cmd := baseCommand(r)

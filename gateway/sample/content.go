@@ -92,7 +92,7 @@ func (l *loader) addPost(index int, t *community.Topic, at time.Time) (domain.Po
 		Title:    t.Title,
 		Body:     t.Body,
 		Category: l.slugs[t.Category],
-		Format:   l.c.PageTextFormat(),
+		Format:   domain.Markdown,
 		Dated:    at,
 		Import:   true,
 		Standing: l.approved(),
@@ -118,7 +118,7 @@ func (l *loader) addComment(post *domain.Post, topic, position int, m *community
 		Known:  new(post.Ref()),
 		Author: author,
 		Text:   m.Text,
-		Format: l.c.PageTextFormat(),
+		Format: domain.Markdown,
 		Dated:  at,
 		Import: true,
 	}
@@ -128,7 +128,7 @@ func (l *loader) addComment(post *domain.Post, topic, position int, m *community
 	if !m.Evaluate {
 		cmd.Standing = l.approved()
 	}
-	cmd.Topic = post.FactsFor(post.ID, author.ID, nil).Dated(post, l.c.Edge.Format())
+	cmd.Topic = post.FactsFor(post.ID, author.ID, nil).Dated(post)
 
 	made, err := l.services.Comments.CreateComment(l.c.Context(), cmd)
 	if err != nil {

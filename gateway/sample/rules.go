@@ -26,7 +26,7 @@ func (g *Handlers) scriptRule(c *edge.Call) (*domain.Rule, error) {
 // rule requires a signature.
 func (g *Handlers) addScript(c *edge.Call) error {
 	r, err := g.scriptRule(c)
-	if err != nil || !r.Idle() || r.Signed || g.Services.Scripts == nil {
+	if err != nil || !r.Idle() || r.Signed {
 		return err
 	}
 

@@ -83,7 +83,7 @@ func (g *Handlers) removeCategories(c *edge.Call) error {
 		if !exists || !g.unchanged(category, original) || slices.Contains(inRules, category.Slug) {
 			continue
 		}
-		if topics, _ := g.Services.TopicCounts.CountTopics(domain.CategoryKey(category.Slug)); topics > 0 {
+		if topics, _ := g.Services.Forum.CountTopics(domain.CategoryKey(category.Slug)); topics > 0 {
 			continue
 		}
 

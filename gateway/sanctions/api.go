@@ -15,7 +15,7 @@ import (
 // Create applies a sanction in the path's space, or server-wide if the path has none.
 func (g *Handlers) Create(c *edge.Call) error {
 	var in api.NewSanction
-	if err := cmp.Or(g.available(c), c.JSON(&in)); err != nil {
+	if err := c.JSON(&in); err != nil {
 		return err
 	}
 	s, err := newSanction(c, &in)
@@ -59,7 +59,7 @@ func newSanction(c *edge.Call, in *api.NewSanction) (s domain.Sanction, err erro
 // active and recent sanctions.
 func (g *Handlers) List(c *edge.Call) error {
 	author, err := authorInQuery(c)
-	if err = cmp.Or(g.available(c), err); err != nil {
+	if err != nil {
 		return err
 	}
 	var found domain.SanctionPage
@@ -104,10 +104,6 @@ func listOf(c *edge.Call, found *domain.SanctionPage) *api.List[api.Sanction] {
 
 // Own returns the caller's active and recent sanctions.
 func (g *Handlers) Own(c *edge.Call) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
-
 	own, err := c.OwnSanctions()
 	if err != nil {
 		return err

@@ -46,9 +46,6 @@ func (v *formView) Account() domain.ID { return v.draft.Author }
 // newForm returns the form for the author that the request names: by a ticket in its path or query, by ?user=, or by
 // ?space= and ?author=.
 func (g *Handlers) newForm(c *edge.Call) (v *formView, err error) {
-	if err := g.available(c); err != nil {
-		return nil, err
-	}
 	args := c.QueryArgs()
 	ticket, _ := c.UserValue("id").(string)
 	query := url.Values{}

@@ -15,9 +15,6 @@ func staffPath(id domain.ID) string { return listPath + "/" + id.String() }
 
 // ListPage shows the active sanctions of a space or of the server.
 func (g *Handlers) ListPage(c *edge.Call) error {
-	if err := g.available(c); err != nil {
-		return err
-	}
 	found, page, err := g.active(c)
 	if err != nil {
 		return err

@@ -18,14 +18,6 @@ type Handlers struct{ *web.Web }
 // New returns the handlers.
 func New(w *web.Web) *Handlers { return &Handlers{w} }
 
-// available returns an error until the cluster can store sanctions.
-func (g *Handlers) available(c *edge.Call) error {
-	if g.Services.Sanctions == nil {
-		return edge.NotFound()
-	}
-	return nil
-}
-
 func errNotFound() error { return domain.Errorf(domain.NotFound, "Sanction not found.") }
 
 // enterScope makes a sanction's space the request's, and reports whether the caller moderates all that it covers.
@@ -40,7 +32,7 @@ func enterScope(c *edge.Call, s *domain.Sanction) (bool, error) {
 // find returns the sanction in the path, if the caller moderates its scope or is its author. staff tells the former.
 func (g *Handlers) find(c *edge.Call) (s domain.Sanction, staff bool, err error) {
 	id, err := c.ID("id")
-	if err = cmp.Or(err, g.available(c)); err != nil {
+	if err != nil {
 		return s, false, err
 	}
 	if s, err = g.Services.Sanctions.Sanction(c.Context(), id); err == nil {

@@ -20,7 +20,7 @@ func (g *Handlers) categoryOf(c domain.Category) api.Category {
 		Color:        c.Color,
 		StaffThreads: c.StaffThreads,
 	}
-	out.Topics, out.Comments = g.Services.TopicCounts.CountTopics(domain.CategoryKey(c.Slug))
+	out.Topics, out.Comments = g.Services.Forum.CountTopics(domain.CategoryKey(c.Slug))
 	return out
 }
 

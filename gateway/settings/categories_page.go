@@ -19,7 +19,6 @@ type categoriesView struct {
 	ProposedSlug  string
 	ProposedColor string // for a new category
 	Position      string // as typed
-	HasOptions    bool   // the cluster stores colors, and who can start topics
 }
 
 // CategoriesPage shows the categories, and the form for a new one.
@@ -45,7 +44,6 @@ func (g *Handlers) CategoryPage(c *edge.Call) error {
 
 func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f *web.FormErrors) error {
 	v.Categories = g.allCategories()
-	v.HasOptions = true
 	if v.Form.Slug == "" {
 		v.ProposedColor = g.Categories().UnusedColor()
 		v.Form.Color = cmp.Or(v.Form.Color, v.ProposedColor)

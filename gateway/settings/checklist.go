@@ -89,11 +89,9 @@ func (g *Handlers) addCommentsSteps(c *edge.Call, list *checklist) {
 		list.add("site", list.Space != "")
 		list.add("snippet", seen)
 	}
-	if g.Services.Imports != nil {
-		if imports, err := g.Services.Imports.Imports(c.Context(), false); err == nil {
-			list.add("import", slices.ContainsFunc(imports,
-				func(im domain.Import) bool { return im.State == domain.ImportDone }))
-		}
+	if imports, err := g.Services.Imports.Imports(c.Context(), false); err == nil {
+		list.add("import", slices.ContainsFunc(imports,
+			func(im domain.Import) bool { return im.State == domain.ImportDone }))
 	}
 	list.add("notifications", g.emailWorks())
 }
@@ -111,9 +109,7 @@ func (g *Handlers) addModerationSteps(c *edge.Call, list *checklist, rules []dom
 func (g *Handlers) addForumSteps(c *edge.Call, list *checklist, rules []domain.Rule) {
 	list.add("name", g.Site().Name != "")
 	list.add("guidelines", g.Site().Rules != "")
-	if g.Services.Images != nil {
-		list.add("images", g.Site().ImageUploads || g.Site().ImagesDecided)
-	}
+	list.add("images", g.Site().ImageUploads || g.Site().ImagesDecided)
 	list.add("email", g.emailWorks())
 	g.addReviewSteps(c, list, rules)
 	if done, err := g.hasIntegration(c); err == nil {
@@ -132,12 +128,10 @@ func (g *Handlers) addReviewSteps(c *edge.Call, list *checklist, rules []domain.
 	if rules != nil {
 		list.add("rule", slices.ContainsFunc(rules, isCustomRule))
 	}
-	if g.Services.LocalModel != nil {
-		if models, err := g.Services.Models.ModelEndpoints(c.Context()); err == nil {
-			list.add("model", slices.ContainsFunc(models, func(e domain.ModelEndpoint) bool {
-				return e.Enabled && e.Format == domain.ModelFormatLocal
-			}))
-		}
+	if models, err := g.Services.Models.ModelEndpoints(c.Context()); err == nil {
+		list.add("model", slices.ContainsFunc(models, func(e domain.ModelEndpoint) bool {
+			return e.Enabled && e.Format == domain.ModelFormatLocal
+		}))
 	}
 }
 
@@ -152,9 +146,6 @@ func isCustomRule(r domain.Rule) bool {
 
 func (g *Handlers) hasIntegration(c *edge.Call) (bool, error) {
 	s := &g.Services
-	if s.Programs == nil || s.Apps == nil || s.Webhooks == nil {
-		return false, edge.NotFound()
-	}
 
 	keys, err := s.Programs.APIKeys(c.Context())
 	if err != nil {

@@ -27,9 +27,6 @@ type testEmail struct {
 
 // GetStatus returns the results of the health checks.
 func (g *Handlers) GetStatus(c *edge.Call) error {
-	if g.Services.Checks == nil {
-		return edge.NotFound()
-	}
 	report := g.Services.Checks.CheckHealth(c.Context())
 	return c.Respond(&report, nil)
 }
@@ -76,8 +73,5 @@ func (g *Handlers) sendTestEmail(c *edge.Call) (testEmail, error) {
 
 // emailWorks reports whether the SMTP server has accepted the last email.
 func (g *Handlers) emailWorks() bool {
-	if g.Services.Checks == nil {
-		return g.Services.Mail != nil
-	}
 	return g.Services.Checks.EmailHealth().State == domain.HealthOK
 }

@@ -127,12 +127,10 @@ type lockdownView struct {
 	Detection api.RaidDetection
 	Space     string
 	Domains   string // the form's current value
-	Available bool   // the cluster's format has the feature
 	Operator  bool   // the viewer may change raid detection here
 
-	CanAllow bool // the cluster's format has allowed texts
-	Allowed  []domain.AllowedText
-	Text     string // the current value of the form that allows a text
+	Allowed []domain.AllowedText
+	Text    string // the current value of the form that allows a text
 }
 
 func (g *Handlers) lockdownView(c *edge.Call) *lockdownView {
@@ -142,8 +140,6 @@ func (g *Handlers) lockdownView(c *edge.Call) *lockdownView {
 		Detection: g.raidDetectionOf(s),
 		Space:     c.Slug(),
 		Domains:   strings.Join(s.TrustedDomains, "\n"),
-		Available: true,
-		CanAllow:  true,
 		Allowed:   s.AllowedTextsIn(c.Slug()),
 		Operator:  c.Slug() == domain.FirstSpace && c.IsOperator(),
 	}

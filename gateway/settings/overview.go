@@ -27,7 +27,6 @@ type overview struct {
 	Setup     *checklist // nil once it is complete or dismissed
 	Dismissed bool
 	Purpose   domain.Purpose
-	CanChoose bool // the cluster format can store a purpose
 	InQueue   bool // the page lists the open tickets
 
 	Members, Topics uint64
@@ -98,18 +97,15 @@ func (g *Handlers) readOverview(c *edge.Call) (page *overview, err error) {
 		reach = edge.SpaceSet{All: true}
 		page.Dismissed = g.Cookie(c, checklistCookie) != ""
 		page.Purpose = g.Site().Purpose
-		page.CanChoose = true
 		page.Unscored = g.hasNewPerspectiveGaps(c)
-		if g.Services.Jobs != nil {
-			page.Stopped = g.Services.Jobs.StoppedJobs()
-		}
+		page.Stopped = g.Services.Jobs.StoppedJobs()
 	}
 	if page.Totals, err = g.QueueTotals(c, reach); err != nil {
 		return nil, domain.Wrap("settings.readOverview", err)
 	}
 	set, _ := c.Rules().RuleSet(c.Context()) // the page also opens during an outage
 	page.Paused = slices.DeleteFunc(slices.Clone(set.Rules), func(r domain.Rule) bool { return r.SuspendedUntil.IsZero() })
-	if c.Space == nil && g.Services.Checks != nil {
+	if c.Space == nil {
 		page.addChecks(g.Services.Checks.CheckHealth(c.Context()).Checks)
 	}
 	if page.Totals.Open[domain.TicketRule.String()] > 0 {

@@ -16,29 +16,20 @@ import (
 // page holds the values of the site settings form.
 type page struct {
 	domain.Site
-	Reasons     string               // one per line
-	Domains     string               // one per line
-	Days        string               // how long to show the announcement
-	Lengths     []announcementLength // the choices for Days
-	CanDescribe bool                 // the cluster format can store a description
-	HasPolicies bool                 // the reasons are edited as policies
+	Domains string               // one per line
+	Days    string               // how long to show the announcement
+	Lengths []announcementLength // the choices for Days
 
-	QueueFields *queueFields // nil if the cluster format cannot store them
+	QueueFields *queueFields
 
-	AutoLock    string // AutoLockDays as it was typed
-	CanAutoLock bool   // the cluster format has locks
+	AutoLock string // AutoLockDays as it was typed
 
 	SpamRetention       string // SpamRetentionDays as it was typed
-	CanExpireSpam       bool
 	CanDeleteUnreviewed bool
 
-	CanRestrictThreads bool
-	CanRestrictSignUps bool
-	CanSetHelpline     bool
-	CanBePrivate       bool
-	ClosesWhenPrivate  bool
-	ProviderDecides    bool // see [edge.Edge.ProviderDecidesSignUps]
-	EmbedsComments     bool // on other websites, where visitors can read them unless the forum is private
+	ClosesWhenPrivate bool
+	ProviderDecides   bool // see [edge.Edge.ProviderDecidesSignUps]
+	EmbedsComments    bool // on other websites, where visitors can read them unless the forum is private
 
 	Email domain.HealthCheck
 
@@ -68,7 +59,7 @@ func (g *Handlers) SettingsPage(c *edge.Call) error {
 		s.ImageUploads = g.ImageUploads(blog)
 	}
 
-	form := page{Site: s, Reasons: strings.Join(s.Choices(), "\n"), Domains: strings.Join(s.RefusedDomains, "\n")}
+	form := page{Site: s, Domains: strings.Join(s.RefusedDomains, "\n")}
 	if s.AutoLockDays != 0 {
 		form.AutoLock = strconv.Itoa(s.AutoLockDays)
 	}
@@ -87,21 +78,11 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form page, f *web.Form
 	form.More = !form.General || g.HasForum(c.Context())
 	form.Lengths = announcementLengths
 	form.QueueFields = g.queueFields(c)
-	form.CanAutoLock = true
-	form.CanRestrictThreads = true
-	form.CanRestrictSignUps = true
-	form.CanSetHelpline = true
-	form.CanBePrivate = true
 	form.ClosesWhenPrivate = g.closesWhenPrivate()
 	form.ProviderDecides = g.ProviderDecidesSignUps()
-	form.CanExpireSpam = true
 	form.CanDeleteUnreviewed = g.HasFormat(domain.Format12)
 	form.EmbedsComments = g.embedsPublicComments(c)
-	form.CanDescribe = true
-	form.HasPolicies = g.Services.Policies != nil
-	if g.Services.Checks != nil {
-		form.Email = g.Services.Checks.EmailHealth()
-	}
+	form.Email = g.Services.Checks.EmailHealth()
 	if until := g.Site().Announcement.Until; !until.IsZero() {
 		form.Lengths = slices.Insert(slices.Clone(announcementLengths), 0, announcementLength{keepExpiry, "until " + web.WhenText(until)})
 	}
@@ -115,8 +96,7 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 		return err
 	}
 	form := page{
-		Reasons: f.Get("reasons"),
-		Days:    f.Get("days"),
+		Days: f.Get("days"),
 		Site: domain.Site{
 			Name:    f.Get("name"),
 			Rules:   f.Get("rules"),
@@ -169,9 +149,6 @@ func (g *Handlers) SettingsForm(c *edge.Call, f *edge.Form) error {
 		if open := domain.SignUpsOpen; form.SignUps.Mode() == open && g.SignUpSettings().Mode() == open {
 			cmd.SignUps.Mode = nil // the form sends it although nobody chose it
 		}
-	}
-	if f.Values.Has("reasons") {
-		cmd.Reasons = new(edge.OrEmpty(linesOf(form.Reasons))) // another node would read a nil list as no change
 	}
 	form.AutoLock = f.Get("autoLockDays")
 	form.SpamRetention = f.Get("spamRetentionDays")

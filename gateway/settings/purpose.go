@@ -8,7 +8,7 @@ import (
 // setPurpose adds a new purpose to a change. The members of a forum that is in use can still start topics.
 func (g *Handlers) setPurpose(cmd *domain.ChangeSite, purpose domain.Purpose) {
 	cmd.Purpose = &purpose
-	if !purpose.StaffThreads() || g.Services.Pages == nil || !g.Services.Pages.HasForumTopics() {
+	if !purpose.StaffThreads() || !g.Services.Pages.HasForumTopics() {
 		cmd.StaffThreads = new(purpose.StaffThreads())
 	}
 }

@@ -55,7 +55,6 @@ func (g *Handlers) changeSecurity(c *edge.Call, cmd domain.ChangeSite) error {
 
 type securityView struct {
 	api.SecurityPolicy
-	Available   bool          // the cluster's format has the feature
 	MultiFactor bool          // the viewer's session
 	Staff       []domain.User // server-wide staff
 }
@@ -66,7 +65,6 @@ func (g *Handlers) SecurityPage(c *edge.Call) error { return g.showSecurity(c, h
 func (g *Handlers) showSecurity(c *edge.Call, status int, f *web.FormErrors) error {
 	v := securityView{
 		SecurityPolicy: g.securityPolicy(),
-		Available:      true,
 		MultiFactor:    c.Caller.Methods.MultiFactor(),
 	}
 	filter := domain.PeopleFilter{Role: domain.RoleModerator | domain.RoleOperator}

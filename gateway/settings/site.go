@@ -150,7 +150,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 		}
 	}
 	if in.Hold != nil {
-		if err := web.CheckHoldMode(c, *in.Hold); err != nil {
+		if err := web.CheckHoldMode(*in.Hold); err != nil {
 			return err
 		}
 	}
@@ -168,9 +168,6 @@ func (g *Handlers) Change(c *edge.Call) error {
 // change updates the site settings on behalf of the caller.
 func (g *Handlers) change(c *edge.Call, cmd domain.ChangeSite) (s domain.Site, err error) {
 	const op = "gateway.changeSite"
-	if g.Services.Site == nil {
-		return s, edge.NotFound()
-	}
 	if err := c.CheckImageSetting(cmd.ImageUploads, nil); err != nil {
 		return s, err
 	}

@@ -22,7 +22,7 @@ func (g *Handlers) Delete(c *edge.Call) error {
 // delete requires confirm to be the space's slug. asked names what the caller was asked to enter.
 func (g *Handlers) delete(c *edge.Call, confirm, asked string) error {
 	meta, err := c.Meta()
-	if err = err; err != nil {
+	if err != nil {
 		return err
 	}
 	switch {
@@ -32,7 +32,7 @@ func (g *Handlers) delete(c *edge.Call, confirm, asked string) error {
 		return domain.InvalidField("confirm", "Enter the %s to confirm.", asked)
 	}
 	cmd := domain.DeleteSpace{Meta: meta, By: c.Caller.Principal(), Slug: c.Slug()}
-	if err := g.Services.SpaceDeletion.DeleteSpace(c.Context(), cmd); err != nil {
+	if err := g.Services.Spaces.DeleteSpace(c.Context(), cmd); err != nil {
 		return domain.Wrap("spaces.delete", err)
 	}
 	g.Audit(c, slog.LevelWarn, "space deleted", c.Caller.User, slog.String("space", cmd.Slug))

@@ -17,7 +17,6 @@ type listView struct {
 	Spaces []api.Space
 	New    api.NewSpace // the form's current values
 
-	CanChoose bool // the cluster format can store a purpose
 }
 
 // AdminListPage lists the spaces that the caller moderates, with a form for operators to create one.
@@ -38,7 +37,7 @@ func (g *Handlers) showList(c *edge.Call, status int, in api.NewSpace, f *web.Fo
 	return g.Render(c, status, "admin_spaces.html", web.View{
 		Title:  "Sites",
 		Errors: f,
-		Data:   &listView{all, in, true},
+		Data:   &listView{all, in},
 	})
 }
 

@@ -19,11 +19,8 @@ type settingsView struct {
 	Rules []string // the names of the server-wide rules
 	Here  string
 
-	CanAutoLock        bool // the cluster format has locks
-	CanRestrictThreads bool
-	HasFormat8         bool
-	SiteAllowsImages   bool
-	Embedded           bool // other sites show the space's comments
+	SiteAllowsImages bool
+	Embedded         bool // other sites show the space's comments
 }
 
 // Without reports whether the form disables a server-wide rule.
@@ -71,9 +68,6 @@ func (g *Handlers) showSettings(c *edge.Call, status int, form url.Values, f *we
 		return domain.Wrap("spaces.showSettings", err)
 	}
 	v := settingsView{Form: form, Here: web.LinkToSpace(c.Slug()) + "/settings"}
-	v.CanAutoLock = true
-	v.CanRestrictThreads = true
-	v.HasFormat8 = true
 	v.Embedded = len(c.Space.Embed.Origins) > 0
 	v.SiteAllowsImages = g.ImageUploads(nil)
 	for _, r := range set.Rules {

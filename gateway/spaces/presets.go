@@ -140,7 +140,7 @@ func (g *Handlers) applyPreset(c *edge.Call, space *domain.Space, name string, m
 	out := presetOf(p, steps)
 	out.InEffect = !hasAction(steps, presets.Skip)
 	last := c.FreshMeta()
-	if c.Route.Replay != nil && g.CanReplay() { // on other routes, the key may belong to another command
+	if c.Route.Replay != nil { // on other routes, the key may belong to another command
 		c.SetRetryNote(out)
 		if last, err = c.Meta(); err != nil {
 			return out, err

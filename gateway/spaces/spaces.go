@@ -1,7 +1,6 @@
 package spaces
 
 import (
-	"cmp"
 	"log/slog"
 	"strings"
 
@@ -81,15 +80,11 @@ func (g *Handlers) create(c *edge.Call, in *api.NewSpace) (domain.Space, error) 
 	// A tenant of the Moderation API does not start to store images because the forum does.
 	s.InheritImageUploads = in.Purpose != domain.PurposeModeration
 	meta, err := c.Meta()
-	format := domain.SpaceFormat
-	hasPreset := in.Preset != "" && in.Preset != presets.Default
-	if hasPreset && err == nil {
-		format = domain.Format6
-	}
-	if err := cmp.Or(c.RequireFormat(max(format, s.Format())), err); err != nil {
+	if err != nil {
 		return s, err
 	}
 
+	hasPreset := in.Preset != "" && in.Preset != presets.Default
 	if hasPreset {
 		if _, err := presets.Find(in.Preset); err != nil {
 			return s, err

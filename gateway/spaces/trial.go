@@ -37,7 +37,7 @@ func (g *Handlers) trial(c *edge.Call) (api.TrialReport, error) {
 	scopes, keyErr := c.KeyScopes()
 	space, err := selectTrial(c)
 	if err = cmp.Or(keyErr, err); err == nil && space.TrialID() != 0 {
-		results, err = g.Services.Trials.TrialResults(c.Context(), space, c.At)
+		results, err = g.Services.Moderation.TrialResults(c.Context(), space, c.At)
 	}
 	if err == nil && space != c.Space && results.Counts == (domain.TrialCounts{}) {
 		err = errNoTrial
@@ -65,8 +65,6 @@ type trialView struct {
 	api.TrialReport
 	Caught, Stopped trialDifference
 	Examples        []trialExampleList
-	Available       bool // the cluster has trials
-	KeepsReports    bool // a new trial does not replace this one's report
 	IsEarlier       bool
 }
 
@@ -125,13 +123,11 @@ func (g *Handlers) showTrial(c *edge.Call, status int, f *web.FormErrors) error 
 		return err
 	}
 	v := trialView{
-		TrialReport:  r,
-		Caught:       differenceOf(&r, r.MoreViolationsCaught),
-		Stopped:      differenceOf(&r, r.MoreGoodItemsStopped),
-		Examples:     exampleLists(r.Groups),
-		Available:    true,
-		KeepsReports: true,
-		IsEarlier:    r.ID != c.Space.TrialID(),
+		TrialReport: r,
+		Caught:      differenceOf(&r, r.MoreViolationsCaught),
+		Stopped:     differenceOf(&r, r.MoreGoodItemsStopped),
+		Examples:    exampleLists(r.Groups),
+		IsEarlier:   r.ID != c.Space.TrialID(),
 	}
 	return g.Render(c, status, "trial.html", web.View{
 		Title:  "Trial",

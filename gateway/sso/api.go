@@ -107,7 +107,7 @@ func (g *Handlers) setPasswordSignIn(c *edge.Call, on *bool) error {
 		return nil
 	case *on && g.Config.OIDC.PasswordsOff:
 		return domain.Errorf(domain.Conflict, "The oidc.disable_passwords setting turns password sign-in off.")
-	case !*on && g.HasIdentities() && len(g.EnabledOIDCProviders()) == 0:
+	case !*on && len(g.EnabledOIDCProviders()) == 0:
 		return domain.Errorf(domain.Conflict, "Enable an identity provider before you turn password sign-in off.")
 	}
 	c.AuditDetail("passwordSignIn", strconv.FormatBool(*on))

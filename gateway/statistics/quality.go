@@ -23,7 +23,7 @@ func (g *Handlers) quality(c *edge.Call) (s api.QualityStatistics, err error) {
 		return s, domain.InvalidField("days", "The days parameter must be from 1 to %d.", domain.QualityKeptDays)
 	}
 	var counts domain.QualityCounts
-	if g.Services.Quality != nil && g.Site().Quality != nil {
+	if g.Site().Quality != nil {
 		if counts, err = g.Services.Quality.CountQuality(c.Context(), c.Slug(), c.At.AddDate(0, 0, -n), c.At); err != nil {
 			return s, err
 		}
@@ -56,9 +56,6 @@ type QualityView struct {
 // QualitySection returns nil before the cluster has quality sampling. A moderation shard without a leader
 // makes only this section unavailable.
 func (g *Handlers) QualitySection(c *edge.Call) (*QualityView, error) {
-	if g.Services.Quality == nil {
-		return nil, nil
-	}
 	rates, _ := g.Site().Quality.Rates(c.Slug())
 	s, err := g.quality(c)
 	v := &QualityView{

@@ -47,11 +47,8 @@ func months(from, to string, now time.Time) (all []string, _ error) {
 
 // transparency computes the exact report for a range of months.
 func (g *Handlers) transparency(c *edge.Call, from, to string) (r domain.TransparencyReport, err error) {
-	if g.Services.Totals == nil {
-		return r, edge.NotFound()
-	}
 	period, err := months(from, to, c.At)
-	if err = err; err != nil {
+	if err != nil {
 		return r, err
 	}
 	counts, err := g.Services.Totals.MonthlyCounts(c.Context())

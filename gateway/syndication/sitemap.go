@@ -52,9 +52,6 @@ type sitemap struct {
 }
 
 func (g *Handlers) planSitemap(c *edge.Call) (s sitemap, err error) {
-	if g.Services.Sitemap == nil {
-		return s, edge.NotFound()
-	}
 	if s.spaces, err = g.publicSpaces(c); err != nil {
 		return s, err
 	}
@@ -135,7 +132,7 @@ func (g *Handlers) sendPart(c *edge.Call, s *sitemap, part int) error {
 		q.Spaces = append(q.Spaces, space.Slug)
 		q.Pages[space.Slug] = space.Pages
 	}
-	posts, err := g.Services.Sitemap.Sitemap(c.Context(), q)
+	posts, err := g.Services.Forum.Sitemap(c.Context(), q)
 	if err != nil {
 		return domain.Wrap("syndication.sendPart", err)
 	}

@@ -316,11 +316,8 @@ func (g *Handlers) loadNewTicket(c *edge.Call, kind domain.TicketKind, get func(
 
 // ReportPage shows the form for a report. Signed-out readers get that for a legal notice, which links back here.
 func (g *Handlers) ReportPage(c *edge.Call) error {
-	switch {
-	case c.Caller != nil:
+	if c.Caller != nil {
 		return g.showNewTicketPage(c, domain.TicketReport)
-	case c.RequireNotices() != nil:
-		return domain.Errorf(domain.Unauthorized, "")
 	}
 	return c.SeeOther("/legal-notices?" + c.QueryArgs().String())
 }

@@ -98,9 +98,6 @@ func (g *Handlers) showWhatDistinguishes(c *edge.Call, q *queueView) {
 
 // countUrgentAndOverdue counts the urgent and the overdue tickets of some spaces, or of all if spaces is nil.
 func (g *Handlers) countUrgentAndOverdue(c *edge.Call, spaces []string) (urgent, overdue int, err error) {
-	if g.Services.Queue == nil {
-		return 0, 0, nil
-	}
 	f := domain.TicketFilter{
 		At:      c.At,
 		Due:     g.Site().QueueSettings(),

@@ -27,11 +27,11 @@ type causeLink struct {
 func (g *Handlers) causeLinks(c *edge.Call, q *queueView, spaces []string) (links []causeLink, _ error) {
 	selected := domain.HoldCause(q.Filter.Cause)
 	otherKind := q.Filter.Kind != "" && q.Filter.Kind != domain.TicketHeld.String()
-	if g.Services.HoldCauses == nil || otherKind || q.Filter.Expired || (q.One != nil && selected == "") {
+	if otherKind || q.Filter.Expired || (q.One != nil && selected == "") {
 		return nil, nil
 	}
 
-	counts, partial, err := g.Services.HoldCauses.CountHoldCauses(c.Context(), spaces, maxCountedCauses)
+	counts, partial, err := g.Services.Queue.CountHoldCauses(c.Context(), spaces, maxCountedCauses)
 	if err != nil {
 		return nil, domain.Wrap("gateway.causeLinks", err)
 	}

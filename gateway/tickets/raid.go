@@ -102,7 +102,7 @@ func (g *Handlers) SeparateCopyForm(c *edge.Call) error {
 		if err != nil {
 			return domain.TicketChange{}, err
 		}
-		return g.Services.Raids.SeparateCopy(c.Context(), m, c.Caller.Principal(), id, subject)
+		return g.Services.Tickets.SeparateCopy(c.Context(), m, c.Caller.Principal(), id, subject)
 	}, "separated", false)
 }
 

@@ -49,7 +49,7 @@ func (g *Handlers) approveAndReply(c *edge.Call, m domain.Meta, f *edge.Form,
 	}
 
 	post := t.Subject
-	reply := api.NewEmbedComment{Text: f.Get("reply"), Format: c.PageTextFormat()}
+	reply := api.NewEmbedComment{Text: f.Get("reply"), Format: domain.Markdown}
 	if t.Item == domain.KindComment {
 		post = g.ThreadOf(t.Post).Root
 		reply.ParentID = t.Subject

@@ -35,8 +35,6 @@ func (g *Handlers) apiRoutes() []edge.Route {
 			Where: edge.OfTicket, Scope: domain.ScopeModerate, Audit: "ticket.note", NonMembers: true},
 		{Method: "POST", Pattern: "/api/tickets/{id}/escalate", Handler: g.EscalateTicket, Access: edge.Moderator,
 			Where: edge.OfTicket, Scope: domain.ScopeModerate, Audit: "ticket.escalate"},
-		{Method: "POST", Pattern: "/api/tickets/{id}/appeal", Handler: g.AppealTicket, Access: edge.User,
-			Where: edge.OfTicket, DeprecatedSince: edge.DuplicatesDeprecated(), NonMembers: true},
 		{Method: "GET", Pattern: "/api/users/{id}/history", Handler: g.AuthorHistory, Access: edge.Moderator,
 			Scope: domain.ScopeModerate, ReadModel: true},
 	}

@@ -46,7 +46,7 @@ func (g *Handlers) suggestSanction(c *edge.Call, t *domain.Ticket,
 		r.Strikes = append([]domain.Strike{{Policy: t.DecidedPolicy, At: t.ClosedAt}}, r.Strikes...)
 	}
 	threshold := g.Policies(t.Space).Strikes.Reached(r.Points)
-	if threshold == nil || threshold.Automatic || g.Services.Sanctions == nil {
+	if threshold == nil || threshold.Automatic {
 		return nil, nil
 	}
 	var kind domain.SanctionKind

@@ -151,25 +151,6 @@ func (g *Handlers) EscalateTicket(c *edge.Call) error {
 	return g.answerTicket(c, "gateway.escalateTicket", t, err)
 }
 
-// AppealTicket appeals the decision on a ticket's item. The ticket must be visible to the caller.
-func (g *Handlers) AppealTicket(c *edge.Call) error {
-	id, meta, text, err := readTicketText(c)
-	if err != nil {
-		return err
-	}
-	t, err := g.Services.Tickets.Ticket(c.Context(), id)
-	switch {
-	case err != nil:
-		return domain.Wrap("gateway.appealTicket", err)
-	case !t.VisibleTo(c.Caller.Principal()):
-		return edge.NotFound()
-	case t.Subject.IsZero():
-		return domain.CodeNothingToAppeal.Errorf(
-			"This ticket cannot be appealed because it is not about a post or comment.")
-	}
-	return g.appeal(c, domain.OpenTicket{Meta: meta, Item: t.Item, Subject: t.Subject, Text: text})
-}
-
 // appealItem appeals the decision on an item, which need not have a ticket.
 func (g *Handlers) appealItem(c *edge.Call, in *ticketInput, meta domain.Meta) error {
 	if in.Subject.IsZero() {

@@ -13,7 +13,7 @@ const maxLinkedShown = 20
 
 // AuthorNotes returns the notes about an author in some spaces, newest first. Nobody reads those about themselves.
 func (g *Web) AuthorNotes(c *edge.Call, author domain.ID, spaces edge.SpaceSet) (all []api.AuthorNote, err error) {
-	if !g.HasAuthorLinks() || author == c.Caller.User {
+	if author == c.Caller.User {
 		return nil, nil
 	}
 	notes, err := g.Services.AuthorNotes.AuthorNotes(c.Context(), author.Slot(), author)
@@ -37,14 +37,9 @@ func (g *Web) AuthorNoteOf(c *edge.Call, n *domain.AuthorNote) api.AuthorNote {
 	}
 }
 
-// HasAuthorLabels reports whether the cluster stores author labels.
-func (g *Web) HasAuthorLabels() bool {
-	return g.Services.AuthorLabels != nil
-}
-
 // AuthorLabels returns an author's labels in some spaces. Nobody reads their own.
 func (g *Web) AuthorLabels(c *edge.Call, author domain.ID, spaces edge.SpaceSet) (all []api.AuthorLabel, err error) {
-	if !g.HasAuthorLabels() || author == c.Caller.User {
+	if author == c.Caller.User {
 		return nil, nil
 	}
 
@@ -82,9 +77,6 @@ func (g *Web) AuthorLabelOf(c *edge.Call, l *domain.AuthorLabel) api.AuthorLabel
 
 // LinkUses returns an author's stored links, for an export of their data.
 func (g *Web) LinkUses(c *edge.Call, author domain.ID) (all []api.LinkUse, err error) {
-	if !g.HasAuthorLinks() {
-		return nil, nil
-	}
 	stored, err := g.Services.AuthorLinks.AuthorLinks(c.Context(), author)
 	for _, l := range stored.Links {
 		all = append(all, api.LinkUse{Kind: l.Kind, LastUsedAt: l.At.UTC()})
@@ -95,9 +87,6 @@ func (g *Web) LinkUses(c *edge.Call, author domain.ID) (all []api.LinkUse, err e
 // LinkedAuthors returns the authors who share an author's links in a space, the banned ones first. The moderators of a
 // space learn only of its own authors, and without a name of accounts that are banned from the whole site.
 func (g *Web) LinkedAuthors(c *edge.Call, author domain.ID, space string) (all []api.LinkedAuthor, err error) {
-	if !g.HasAuthorLinks() {
-		return nil, nil
-	}
 	linked, err := c.LinkedAuthors(author, space)
 	moderated, _ := c.AccessibleSpaces(edge.Moderator)
 	for i := 0; i < len(linked) && len(all) < maxLinkedShown && err == nil; i++ {
@@ -133,12 +122,11 @@ type AuthorPanel struct {
 	Notes          []api.AuthorNote
 	Banned, Others []api.LinkedAuthor
 	Labels         []api.AuthorLabel
-	CanLabel       bool
 }
 
 // AuthorPanelOf returns nil if there is no panel, or if it cannot be read. The page is still useful without it.
 func (g *Web) AuthorPanelOf(c *edge.Call, author domain.ID, space, action string) *AuthorPanel {
-	if !g.HasAuthorLinks() || author.IsZero() || author == c.Caller.User {
+	if author.IsZero() || author == c.Caller.User {
 		return nil
 	}
 	spaces := edge.SpaceSet{Spaces: []string{space}}
@@ -163,11 +151,10 @@ func (g *Web) AuthorPanelOf(c *edge.Call, author domain.ID, space, action string
 		banned++
 	}
 	return &AuthorPanel{
-		Action:   action,
-		Notes:    notes,
-		Banned:   linked[:banned],
-		Others:   linked[banned:],
-		Labels:   labels,
-		CanLabel: g.HasAuthorLabels(),
+		Action: action,
+		Notes:  notes,
+		Banned: linked[:banned],
+		Others: linked[banned:],
+		Labels: labels,
 	}
 }

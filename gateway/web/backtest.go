@@ -13,7 +13,7 @@ import (
 
 // Every form that changes a rule or a list has the field "backtest", from the templates in impact.html. Its handler
 // calls [Web.BacktestBeforeSaving], and passes the error to [Web.RedisplayForm]. A form without the field is saved at
-// once: that is a rollback, or a form of an earlier release.
+// once: that is a rollback.
 
 const (
 	backtestField = "backtest"
@@ -66,10 +66,7 @@ func (b *Backtest) Lists() []ImpactList {
 
 // Backtest runs a change in a space on recent content. A failure becomes the result's problem.
 func (g *Web) Backtest(c *edge.Call, space string, change domain.DryRun) *Backtest {
-	if g.Services.Backtester == nil {
-		return &Backtest{Problem: "This server cannot run backtests."}
-	}
-	return backtestOf(g.Services.Backtester.Backtest(c.Context(), principalIn(c, space), space, withItems(change)))
+	return backtestOf(g.Services.Deployments.Backtest(c.Context(), principalIn(c, space), space, withItems(change)))
 }
 
 // withItems makes a dry run cover as many items as it can, and quote them.
@@ -182,9 +179,6 @@ func (g *Web) BacktestBeforeSaving(c *edge.Call, changes ...RuleChange) error {
 		}
 		return &backtestQuestion{Backtest: g.Backtest(c, changes[0].Space, draft), Change: changes[0], Requested: true}
 	}
-	if g.Services.Backtester == nil {
-		return nil
-	}
 
 	var result *Backtest
 	for _, change := range changes {
@@ -207,7 +201,7 @@ func (g *Web) quickBacktest(c *edge.Call, change RuleChange) *Backtest {
 	}
 
 	by := principalIn(c, change.Space)
-	return backtestOf(g.Services.Backtester.BacktestBeforeSaving(c.Context(), by, change.Space, withItems(draft)))
+	return backtestOf(g.Services.Deployments.BacktestBeforeSaving(c.Context(), by, change.Space, withItems(draft)))
 }
 
 // A backtestQuestion interrupts the saving of a form. It is also the data of the page that asks whether to go on.

@@ -61,9 +61,6 @@ func (g *Web) CountThreads(c *edge.Call, author domain.ID, spaces edge.SpaceSet,
 // CommentsByOthers counts the published comments that are hidden with a post, apart from its author's. A confirmation
 // does without the number after a failed read.
 func (g *Web) CommentsByOthers(post domain.ID) int {
-	if g.Services.Pages == nil {
-		return 0
-	}
 	n, _ := g.Services.Pages.CommentsByOthers(post)
 	return n
 }

@@ -20,7 +20,7 @@ func (g *Web) NewEmailHTML(ctx context.Context, l *translation.Language) *mailht
 		return d
 	}
 	// The logo may just have been replaced, which is no reason to delay the email.
-	if image, err := g.Services.Logos.LogoImage(ctx, domain.FirstSpace, branding.Logo.File); err == nil {
+	if image, err := g.Services.Spaces.LogoImage(ctx, domain.FirstSpace, branding.Logo.File); err == nil {
 		d.SetLogo(branding, image)
 	}
 	return d

@@ -90,7 +90,7 @@ func (g *Web) markerOf(ctx context.Context, rule string) (*words.Marker, error) 
 
 // RuleMarker returns the matcher for what a rule looks for.
 func (g *Web) RuleMarker(ctx context.Context, r *domain.Rule) *words.Marker {
-	if r.Trusted && isPersonalInfoRule(r.Name) && g.Services.Locator != nil {
+	if r.Trusted && isPersonalInfoRule(r.Name) {
 		return g.personalInfoMarker(r.Config)
 	}
 	return g.Marks.Named(ctx, r.Config)

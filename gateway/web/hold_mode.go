@@ -68,12 +68,10 @@ func actionWord(o domain.RuleOutcome) string {
 	return o.Action.String()
 }
 
-// CheckHoldMode returns an error if a mode is unknown, or needs a newer cluster format.
-func CheckHoldMode(c *edge.Call, mode domain.HoldMode) error {
+// CheckHoldMode returns an error if a mode is unknown.
+func CheckHoldMode(mode domain.HoldMode) error {
 	switch mode {
-	case domain.HoldSuspicious:
-		return nil
-	case domain.HoldFirst, domain.HoldAll:
+	case domain.HoldSuspicious, domain.HoldFirst, domain.HoldAll:
 		return nil
 	}
 	return domain.InvalidField("hold", "The value must be suspicious, first or all.")
@@ -83,7 +81,7 @@ func CheckHoldMode(c *edge.Call, mode domain.HoldMode) error {
 // blog, the pages offer only one choice, so it also covers the comments on the main forum's topics. It does not affect
 // other spaces or external content.
 func (g *Web) SetHoldMode(c *edge.Call, space string, mode domain.HoldMode) error {
-	if err := CheckHoldMode(c, mode); err != nil {
+	if err := CheckHoldMode(mode); err != nil {
 		return err
 	}
 	if err := g.setHoldModeOf(c, space, mode); err != nil {

@@ -74,7 +74,7 @@ func (b *ListBacktest) Rest() []lists.MatchedEntry { return b.Entries[len(b.Top(
 // listBacktest returns nil unless the request's form saves a list.
 func (g *Web) listBacktest(c *edge.Call, space string) *ListBacktest {
 	l, ok := c.UserValue(testedListValue).(testedList)
-	if !ok || g.Services.ListMatcher == nil {
+	if !ok {
 		return nil
 	}
 

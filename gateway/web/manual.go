@@ -18,37 +18,8 @@ var loadManual = sync.OnceValues(func() (*manual.Manual, error) {
 	return m, domain.Wrap("gateway.loadManual", err)
 })
 
-// valOneDay is the Cache-Control value of the manual's images, which keep their names across releases.
+// valOneDay is the Cache-Control value of the manual's images, whose names have no hash.
 var valOneDay = []byte("public, max-age=86400")
-
-// movedPages maps the pages that were merged into others to their new locations. If a location has no fragment,
-// browsers keep that of the old link.
-var movedPages = map[string]string{
-	"guides/backtests":           "guides/managing-rules#backtests",
-	"guides/explanations":        "guides/moderating#find-out-why-a-comment-was-held",
-	"guides/notifications":       "reference/notifications",
-	"guides/passkeys":            "guides/two-factor-authentication",
-	"guides/quality-sampling":    "guides/quality#review-random-samples",
-	"guides/queue-priorities":    "reference/moderation#queue-priorities",
-	"guides/recall":              "guides/investigating#restore-what-a-bad-rule-stopped",
-	"guides/review-budget":       "guides/quality#tune-to-a-review-budget",
-	"guides/sanctions":           "guides/users#warn-mute-or-ban-someone",
-	"guides/script-editor":       "guides/writing-plugins#write-a-script-in-the-browser",
-	"guides/sign-ups":            "guides/private-forum",
-	"guides/signing-plugins":     "guides/sharing-plugins#sign-a-plugin",
-	"operations/external-models": "guides/external-models",
-	"operations/site-settings":   "guides/admin-area",
-}
-
-// movedImages maps the images of earlier releases to the current image or page about the same subject.
-var movedImages = map[string]string{
-	"agreement-light-1280.png":      "guides/managing-rules",
-	"builder-editor-light-1280.png": "images/rule-builder.png",
-	"cost-light-1280.png":           "guides/managing-rules",
-	"plugins-light-1280.png":        "guides/managing-rules",
-	"sample-loaded-light-1280.png":  "images/topics.png",
-	"sample-review-light-1280.png":  "images/ticket.png",
-}
 
 // manualView is the data of manual.html.
 type manualView struct {
@@ -79,22 +50,16 @@ func (g *Web) ManualIndex(c *edge.Call) error {
 	return g.renderManual(c, "Search the manual", view)
 }
 
-// ManualPage shows a page of the manual, or redirects to the page that replaced it.
+// ManualPage shows a page of the manual.
 func (g *Web) ManualPage(c *edge.Call) error {
 	section, _ := c.UserValue("section").(string)
 	page, _ := c.UserValue("page").(string)
-	if target, moved := movedPages[section+"/"+page]; moved {
-		return c.SeeOther(manual.Root + "/" + target)
-	}
 	return g.showManualPage(c, manual.Root+"/"+section+"/"+page)
 }
 
-// ManualImage serves an image of the manual, or redirects to its replacement.
+// ManualImage serves an image of the manual.
 func (g *Web) ManualImage(c *edge.Call) error {
 	name, _ := c.UserValue("file").(string)
-	if target, moved := movedImages[name]; moved {
-		return c.SeeOther(manual.Root + "/" + target)
-	}
 	image, err := docs.Files.ReadFile("images/" + name)
 	if err != nil {
 		return edge.NotFound()

@@ -16,7 +16,6 @@ var forumModules = []string{
 	"topic_links.js",
 	"topic_progress.js",
 	"topic_forms.js",
-	"topic_list.js", // for the list of an earlier release, during a rolling upgrade
 	"forum.js",
 }
 

@@ -136,12 +136,6 @@ func (v *View) CanOpen(pattern string) bool {
 	return v.Admin != nil && v.Admin.call.MayOpen(pattern, v.Admin.Space.Slug)
 }
 
-// HasSanctions reports whether the cluster format has sanctions.
-func (n *adminNav) HasSanctions() bool { return n.call.Edge.HasSanctions() }
-
-// HasInvitations reports whether the cluster format has invitations.
-func (n *adminNav) HasInvitations() bool { return true }
-
 // inAdminArea reports whether a request is for a staff page, and comes from someone who moderates somewhere.
 func inAdminArea(c *edge.Call, moderated edge.SpaceSet) bool {
 	return moderated.Any() && c.Route.Access >= edge.Moderator && !c.Route.PreSession

@@ -72,7 +72,7 @@ const sanctionsInPanel = 5
 // SanctionPanelOf returns the panel about an author, or nil if sanctions are not available. t is the ticket whose page
 // shows it, or nil. The page is still useful without the panel, so an error only leaves it out.
 func (g *Web) SanctionPanelOf(c *edge.Call, author domain.ID, t *domain.Ticket) *SanctionPanel {
-	if !g.HasSanctions() || author.IsZero() {
+	if author.IsZero() {
 		return nil
 	}
 	all, err := g.Services.Sanctions.SanctionsOf(c.Context(), author)

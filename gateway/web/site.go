@@ -30,9 +30,6 @@ func (v siteView) DisplayName() string { return cmp.Or(v.Name, Product) }
 
 // Site returns this node's copy of the site settings. The caller must not modify it.
 func (g *Web) Site() *domain.Site {
-	if g.Services.Site == nil {
-		return &domain.Site{}
-	}
 	return g.Services.Site.Site()
 }
 

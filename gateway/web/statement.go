@@ -92,10 +92,10 @@ func (g *Web) StatementView(c *edge.Call, s *domain.Statement) (*StatementView, 
 	if s.Kind != 0 {
 		v.Builder = FindBuilderMessages(c.Context(), c.Edge, s.Author, s.Subject, &domain.Content{Reason: s.Reason})
 	}
-	if s.Policy.IsZero() || g.Services.Policies == nil {
+	if s.Policy.IsZero() {
 		return v, nil
 	}
-	versions, err := g.Services.Policies.PolicyVersions(c.Context(), s.Policy.Space, s.Policy.ID)
+	versions, err := g.Services.Site.PolicyVersions(c.Context(), s.Policy.Space, s.Policy.ID)
 	for _, p := range versions {
 		p.Law = s.Policy.Law         // a moderator can cite a provision for one decision
 		if p.PolicyRef == s.Policy { // an imported decision may cite a number that another version has here

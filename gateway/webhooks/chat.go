@@ -11,7 +11,7 @@ import (
 )
 
 // setNewFormat adds the format of a new webhook to cmd. For a chat format, it also encrypts the URL.
-func (g *Handlers) setNewFormat(c *edge.Call, cmd *domain.SetWebhook, name string) (err error) {
+func (g *Handlers) setNewFormat(cmd *domain.SetWebhook, name string) (err error) {
 	cmd.Format, err = domain.ParseChatFormat(name)
 	if err != nil || cmd.Format == "" {
 		return err

@@ -74,7 +74,7 @@ func (g *Handlers) create(c *edge.Call, in *api.NewWebhook, m domain.Meta) (doma
 		On:     in.Enabled,
 		Space:  c.Slug(),
 	}
-	if err := g.setNewFormat(c, &cmd, in.Format); err != nil {
+	if err := g.setNewFormat(&cmd, in.Format); err != nil {
 		return domain.Webhook{}, err
 	}
 
@@ -164,7 +164,7 @@ func (g *Handlers) Change(c *edge.Call) error {
 	return c.Reply(200, g.view(c, &w))
 }
 
-// command checks that the cluster supports webhooks, and parses a command for the webhook in the request's path.
+// command parses a command for the webhook in the request's path.
 func (g *Handlers) command(c *edge.Call, in any) (id domain.ID, m domain.Meta, err error) {
 	return c.Command(in)
 }

@@ -34,15 +34,11 @@ type parser struct {
 	open     clause // the clause that is being read
 	// counted reports whether a link is evidence of a raid. Other links are common words.
 	counted func(link) bool
-	// foldLetters is set once all nodes fold, because they compare their sketches.
-	foldLetters bool
 }
 
 // parse overwrites p.terms and p.clauses.
 func (p *parser) parse(text string) {
-	if p.foldLetters {
-		text = letters.Fold(text)
-	}
+	text = letters.Fold(text)
 
 	p.terms, p.clauses, p.open = p.terms[:0], p.clauses[:0], clause{}
 	for line := range strings.Lines(words.FoldLookAlikes(text)) {

@@ -86,7 +86,7 @@ func compare(a, b *domain.RaidCandidate) (r relation) {
 	own := by[roleOwn]
 	long := !isShort(a) && !isShort(b)
 	same := a.Wording != 0 && a.Wording == b.Wording
-	if len(a.Roles) == 0 || len(b.Roles) == 0 { // see WithoutRoles
+	if len(a.Roles) == 0 || len(b.Roles) == 0 { // events from before format 7 have none
 		by[roleCommon], same = overlap{}, long && own.shared >= minCopy && own.shared == max(own.a, own.b)
 	}
 	// Texts on one topic share distinctive words too. Copies also share the common words between those.

@@ -26,8 +26,6 @@ type Config struct {
 	Site func() *domain.Site
 	// Addresses returns the URLs or hosts of the site and of a space. Links to those are not counted.
 	Addresses func(space string) []string
-	// Format returns the cluster format. If it is nil, the newest format applies.
-	Format func() int
 }
 
 // A Detector finds raids among recent content. It is safe for concurrent use.
@@ -84,7 +82,6 @@ func (d *Detector) Fingerprint(item *domain.Item, parents ...string) *domain.Rai
 		d.sketchers.Put(s)
 	}()
 
-	s.foldLetters = true
 	sources := d.sourcesOf(&s.parser, item)
 	for _, text := range parents {
 		if text != "" {

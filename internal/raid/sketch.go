@@ -128,29 +128,6 @@ func hashUnquoted(terms []term) (_ uint32, n int) {
 	return uint32(hash), n
 }
 
-// WithoutRoles returns a candidate as it is sent before [domain.Format7]. Release bfddd1e7 weighs all hashes equally
-// and hides content for a shared domain, so the result has only the author's distinctive words.
-func WithoutRoles(c *domain.RaidCandidate) *domain.RaidCandidate {
-	out := *c
-	out.Sketch = nil
-	out.Roles = nil
-	out.Wording = 0
-	out.Domains = nil
-	weight := 0
-	for i, r := range c.Roles {
-		if roleOf(r) == roleOwn {
-			out.Sketch = append(out.Sketch, c.Sketch[2*i:2*i+2]...)
-			weight += int(r & weightMask)
-		}
-	}
-	if weight < minCopy {
-		out.Sketch = nil
-	} else if isShort(c) {
-		out.Sketch = append(out.Sketch, 0)
-	}
-	return &out
-}
-
 func isShort(c *domain.RaidCandidate) bool { return len(c.Sketch)%2 == 1 }
 
 // termAt returns the hash, role and weight of a candidate's i-th term.

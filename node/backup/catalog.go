@@ -12,18 +12,12 @@ import (
 // A catalog decides which backups are rotated. Its methods replace its slices, which it may share with the record.
 type catalog control.BackupCatalog
 
-// A CatalogFile keeps the catalog on this node until the cluster has format 10.
-type CatalogFile interface {
-	Read() ([]byte, error)
-	Write([]byte) error
-}
-
 // readCatalog returns the catalog that belongs to a record.
 func (s *Schedule) readCatalog(r *control.BackupRecord) *catalog {
 	var c catalog
 	if r.Catalog != nil {
 		c = catalog(*r.Catalog)
-	} else if content, err := s.CatalogFile.Read(); err != nil || json.Unmarshal(content, &c) != nil {
+	} else if json.Unmarshal(s.OldCatalog, &c) != nil {
 		c = catalog{}
 	}
 
@@ -34,13 +28,6 @@ func (s *Schedule) readCatalog(r *control.BackupRecord) *catalog {
 		c.Missing = c.Accepted
 	}
 	return &c
-}
-
-func (s *Schedule) writeCatalogFile(c *catalog) {
-	content, _ := json.Marshal(c) // cannot fail for strings and numbers
-	if err := s.CatalogFile.Write(content); err != nil {
-		s.Log.Warn("failed to store the catalog of backups", "error", err) // a full disk must not prevent a backup
-	}
 }
 
 // unusedName returns a name for a new backup. A clock that starts at the same time after each boot would repeat names.

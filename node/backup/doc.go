@@ -27,6 +27,7 @@
 //
 // manifest.sha256 is written last, so a backup without it is incomplete. The whole backup is rejected if a file is
 // missing, unexpected or different from the manifest. An image file is checked against the digest in its record.
+// A backup is also rejected if its cluster format is newer than the binary's.
 //
 // The control service's snapshot omits the session signing keys, because they would let any reader of the backup sign
 // in as any user. Without keys.age, a restored cluster generates new keys, and all users have to sign in again.

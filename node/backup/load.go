@@ -24,7 +24,7 @@ const batchSize = 1 << 20
 type Place struct {
 	Store   *store.Node
 	Numbers map[string]int // service numbers known to this version, by name
-	Later   []string       // services that a backup in an older format may lack
+	Later   []string       // services that a backup of an earlier release may lack
 	Node    string         // the node's name, which is also the ID of its replicas
 	Epoch   uint64         // of all event logs; greater than every earlier epoch
 	Secrets []byte         // the keys from [Backup.Keys]; nil generates new ones

@@ -16,10 +16,23 @@ import (
 	"ticketing/node/images"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
+	"ticketing/runtime/wire"
 )
 
-// Format is the version of the backup format that this package reads and writes.
-const Format = 1
+// Versions of a backup's layout, which differ only in who accepts them. Releases up to 4a5242162 ignore
+// [Manifest.ClusterFormat], and refuse any version but the first. It is therefore written only for data that they read.
+const (
+	firstLayout  = 1
+	secondLayout = 2
+)
+
+// layoutFor returns the layout of a backup of a cluster with the given format.
+func layoutFor(clusterFormat int) int {
+	if clusterFormat < domain.Format12 {
+		return firstLayout
+	}
+	return secondLayout
+}
 
 // The names of a backup's files.
 const (
@@ -53,7 +66,10 @@ func (s Shard) String() string { return fmt.Sprintf("%s/%02d", s.Service, s.Inde
 
 // Manifest describes the contents of a backup.
 type Manifest struct {
-	Format  int       `json:"format"`
+	Format int `json:"format"` // of the layout
+	// ClusterFormat is the format of the data. It is 0 in the backups of release 4a5242162 and earlier.
+	ClusterFormat int `json:"clusterFormat,omitempty"`
+
 	Version string    `json:"version"` // of the binary that made the backup
 	Cluster string    `json:"cluster"` // the cluster's ID; empty if it has none
 	Created time.Time `json:"created"`
@@ -161,8 +177,13 @@ func decodeManifest(manifest, sum []byte) (m Manifest, err error) {
 	if err := json.Unmarshal(manifest, &m); err != nil {
 		return m, fmt.Errorf("%s: %w", manifestName, err)
 	}
-	if m.Format != Format {
-		return m, fmt.Errorf("the backup has format %d; this version supports format %d", m.Format, Format)
+	if newest := wire.Formats().Newest; m.ClusterFormat > newest {
+		return m, fmt.Errorf("the backup holds data of format %d, from version %s, and this version supports formats up "+
+			"to %d; use that version or a later one", m.ClusterFormat, m.Version, newest)
+	}
+	if m.Format != firstLayout && m.Format != secondLayout {
+		return m, fmt.Errorf("the backup has layout %d, which this version cannot read; use version %s or a later one",
+			m.Format, m.Version)
 	}
 	return m, m.check()
 }

@@ -40,13 +40,12 @@ type Record interface {
 
 // ScheduleOptions are what a [Schedule] needs from its node.
 type ScheduleOptions struct {
-	Config      config.Config
-	Cluster     string // the cluster's ID
-	Record      Record
-	Leads       func() bool // this node leads the control service
-	Format      func() int  // the cluster format
-	CatalogFile CatalogFile
-	Ownership   *ownership.Guard
+	Config     config.Config
+	Cluster    string // the cluster's ID
+	Record     Record
+	Leads      func() bool // this node leads the control service
+	OldCatalog []byte      // the file in which a release before format 10 kept the catalog; may be nil
+	Ownership  *ownership.Guard
 	// Write makes a backup, and closes the archive. It includes the cluster's keys if recipient is not empty.
 	Write func(ctx context.Context, recipient string, to Archive) (Manifest, error)
 	// Finished is called after an attempt's result is in the record.

@@ -39,6 +39,8 @@ type Source interface {
 	Snapshot(ctx context.Context, s Shard, id string) (io.ReadCloser, error)
 	// Secrets returns the cluster's keys, in the encoding that [control.RestoreValue] takes.
 	Secrets(ctx context.Context) ([]byte, error)
+	// Format returns the cluster's current format.
+	Format(ctx context.Context) (int, error)
 }
 
 // Options configure a backup.
@@ -74,7 +76,6 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 		}
 	}()
 	r.manifest = Manifest{
-		Format:  Format,
 		Version: o.Version,
 		Cluster: o.Cluster,
 		Created: o.Now().UTC().Truncate(time.Millisecond),
@@ -99,7 +100,11 @@ func Begin(ctx context.Context, src Source, o Options) (r *Running, err error) {
 		}
 		r.cuts = append(r.cuts, c)
 	}
-	return r, nil
+
+	// After the snapshots, so that an upgrade in between cannot make the number too low.
+	r.manifest.ClusterFormat, err = src.Format(ctx)
+	r.manifest.Format = layoutFor(r.manifest.ClusterFormat)
+	return r, domain.Wrap(op, err)
 }
 
 // thaw unfreezes all shards. If that fails, the freeze expires by itself.

@@ -9,7 +9,7 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
-	"ticketing/gateway"
+	"ticketing/gateway/edge"
 )
 
 const (
@@ -31,7 +31,6 @@ type APIKeys struct {
 	control.Client
 	now    func() time.Time
 	log    *slog.Logger
-	format func() int
 	ended  func(key domain.ID) // called for each revoked key
 	known  atomic.Pointer[keyList]
 	asking chan struct{} // semaphore of size 1 for reloads
@@ -47,16 +46,15 @@ type keyList struct {
 	ids   map[domain.ID]*domain.APIKey
 }
 
-var _ gateway.Programs = (*APIKeys)(nil)
+var _ edge.Programs = (*APIKeys)(nil)
 
-// NewAPIKeys returns an empty cache. format returns the cluster format, and revoked is called for each revoked key.
-func NewAPIKeys(c control.Client, format func() int, now func() time.Time, log *slog.Logger,
+// NewAPIKeys returns an empty cache. revoked is called for each revoked key.
+func NewAPIKeys(c control.Client, now func() time.Time, log *slog.Logger,
 	revoked func(key domain.ID)) *APIKeys {
 	p := &APIKeys{
 		Client: c,
 		now:    now,
 		log:    log,
-		format: format,
 		ended:  revoked,
 		asking: make(chan struct{}, 1),
 		used:   map[domain.ID]time.Time{},
@@ -147,7 +145,7 @@ func (p *APIKeys) reloadFor(ctx context.Context, text domain.Digest, at time.Tim
 	return list, err
 }
 
-// KeyOf implements gateway.Programs.
+// KeyOf implements edge.Programs.
 func (p *APIKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.APIKey, error) {
 	list := p.known.Load()
 	arrived := time.Now()
@@ -210,23 +208,23 @@ func (p *APIKeys) changed(ctx context.Context, err error) error {
 	return err
 }
 
-// RotateKey implements gateway.Programs.
+// RotateKey implements edge.Programs.
 func (p *APIKeys) RotateKey(ctx context.Context, c domain.RotateKey) (domain.APIKey, error) {
 	k, err := p.Client.RotateKey(ctx, c)
 	return k, p.changed(ctx, err)
 }
 
-// EndKey implements gateway.Programs.
+// EndKey implements edge.Programs.
 func (p *APIKeys) EndKey(ctx context.Context, c domain.EndKey) error {
 	return p.changed(ctx, p.Client.EndKey(ctx, c))
 }
 
-// ChangeCredential implements gateway.Programs.
+// ChangeCredential implements edge.Programs.
 func (p *APIKeys) ChangeCredential(ctx context.Context, c domain.ChangeCredential) error {
 	return p.changed(ctx, p.Client.ChangeCredential(ctx, c))
 }
 
-// RecordCustody implements gateway.Programs.
+// RecordCustody implements edge.Programs.
 func (p *APIKeys) RecordCustody(ctx context.Context, c domain.RecordCustody) error {
 	return p.changed(ctx, p.Client.RecordCustody(ctx, c))
 }

@@ -45,8 +45,7 @@ type keySet struct {
 }
 
 var (
-	_ gateway.Keys             = (*SigningKeys)(nil)
-	_ domain.RestoredKeySource = (*SigningKeys)(nil)
+	_ gateway.Keys = (*SigningKeys)(nil)
 )
 
 // NewSigningKeys returns a cache that starts with the keys k.
@@ -166,7 +165,7 @@ func (ks *SigningKeys) Rotate(ctx context.Context, by domain.Principal, m domain
 	return kid, domain.Wrap(op, err)
 }
 
-// RestoredKey implements domain.RestoredKeySource.
+// RestoredKey implements edge.Keys.
 func (ks *SigningKeys) RestoredKey(name domain.DurableKey) []byte {
 	return ks.set.Load().restored[name]
 }

@@ -31,8 +31,8 @@ func (b *batch) expireAccount(ctx context.Context, e control.ExpiryEntry) error 
 	return err
 }
 
-// expectsConfirmation reports whether strangers can sign up and confirm their addresses. An account from before
-// [domain.Format10] does not record whether it was invited, or whether the server could send it an email.
+// expectsConfirmation reports whether strangers can sign up and confirm their addresses. An account from before format
+// 10 does not record whether it was invited, or whether the server could send it an email.
 func (j *Job) expectsConfirmation() bool {
 	return j.Email().State != domain.HealthOff && !j.Site().SignUps.Mode().Restricted()
 }

@@ -60,7 +60,7 @@ type Options struct {
 	Learning   domain.LearningService
 }
 
-// A Job enforces the retention period. It needs [domain.Format10].
+// A Job enforces the retention period.
 type Job struct {
 	Options
 	busy   chan struct{} // a lock that Close can stop waiting for

@@ -28,7 +28,6 @@ const (
 // Service implements [domain.ImageMatcher] and [domain.HashListService].
 type Service struct {
 	control control.Client
-	format  func() int
 	log     *slog.Logger
 
 	maxBytes int64       // of all lists; 0 is no limit
@@ -46,10 +45,9 @@ var (
 	_ domain.HashListService = (*Service)(nil)
 )
 
-// New returns a service without copies. format returns the cluster format. maxBytes is the lists' share of the memory
-// limit, or 0.
-func New(c control.Client, format func() int, maxBytes int64, log *slog.Logger) *Service {
-	return &Service{control: c, format: format, maxBytes: maxBytes, log: log, copies: map[domain.ID]*listCopy{}}
+// New returns a service without copies. maxBytes is the lists' share of the memory limit, or 0.
+func New(c control.Client, maxBytes int64, log *slog.Logger) *Service {
+	return &Service{control: c, maxBytes: maxBytes, log: log, copies: map[domain.ID]*listCopy{}}
 }
 
 // A listCopy is the content of a list at one version.

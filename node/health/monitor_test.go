@@ -76,7 +76,7 @@ func (w *world) tell(label, text string, solved bool) {
 // leader starts a node that leads.
 func (w *world) leader() *Monitor {
 	now := func() time.Time { return w.now }
-	record := NewRecord(w, func() int { return w.format }, now, w.file, func(b []byte) error { w.file = b; return nil })
+	record := NewRecord(w, now, w.file)
 	return New(Options{Record: record, Now: now, Log: slog.New(slog.DiscardHandler),
 		Leads: func() bool { return true }, Clustered: true,
 		Status:      func(context.Context) (domain.ClusterStatus, error) { return w.status, w.outage },

@@ -3,7 +3,6 @@ package health
 import (
 	"context"
 	"encoding/json"
-	"sync"
 	"time"
 
 	"ticketing/actors/control"
@@ -15,26 +14,21 @@ type Control interface {
 	UpdateHealth(ctx context.Context, change control.HealthRecord) error
 }
 
-// A Record keeps the [control.HealthRecord]. From cluster format 9 it is in the control service. In earlier formats
-// each node keeps its own in a file, which stays valid after the upgrade until newer results replace it. In
-// format 9, the file also has the times of the announcements, which the control service keeps from format 10.
+// A Record keeps the [control.HealthRecord] in the control service. Releases before format 10 kept some of it in a file
+// on each node, which stays valid until newer results replace it.
 type Record struct {
 	control Control
-	format  func() int
 	now     func() time.Time
-	write   func([]byte) error
-
-	mu   sync.Mutex
-	file control.HealthRecord // guarded by mu
+	file    control.HealthRecord
 }
 
-// NewRecord returns a record. file is the content of the node's file, which write replaces durably. A missing or
-// damaged file is an empty record.
-func NewRecord(c Control, format func() int, now func() time.Time, file []byte, write func([]byte) error) *Record {
-	r := &Record{control: c, format: format, now: now, write: write}
+// NewRecord returns a record. file is the content of the node's file. A missing or damaged file is an empty record.
+func NewRecord(c Control, now func() time.Time, file []byte) *Record {
+	r := &Record{control: c, now: now}
 	if json.Unmarshal(file, &r.file) != nil {
 		r.file = control.HealthRecord{}
 	}
+	r.file.Email.DiscardIfFuture(now())
 	return r
 }
 
@@ -43,9 +37,6 @@ func (r *Record) Read() control.HealthRecord {
 	record := r.control.Health()
 	record.Email.DiscardIfFuture(r.now())
 
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	r.file.Email.DiscardIfFuture(r.now())
 	record.Merge(r.file)
 	if record.Announced.DeliveredAt == nil && record.Announced.Version == r.file.Announced.Version {
 		record.Announced.DeliveredAt = r.file.Announced.DeliveredAt
@@ -55,28 +46,5 @@ func (r *Record) Read() control.HealthRecord {
 
 // Update merges a change. It returns [control.ErrHealthChanged] if a newer version was stored first.
 func (r *Record) Update(ctx context.Context, change control.HealthRecord) error {
-
-	if err := r.control.UpdateHealth(ctx, change); err != nil {
-		return err
-	}
-	return nil
-}
-
-func (r *Record) updateFile(change control.HealthRecord) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	next := r.file
-	if !next.Merge(change) {
-		return control.ErrHealthChanged
-	}
-
-	content, err := json.Marshal(&next)
-	if err != nil {
-		return err
-	}
-	if err := r.write(content); err != nil {
-		return err
-	}
-	r.file = next
-	return nil
+	return r.control.UpdateHealth(ctx, change)
 }

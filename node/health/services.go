@@ -12,7 +12,7 @@ const maxReportPages = 20
 
 func (m *Monitor) checkWebhooks(ctx context.Context) result {
 	all, err := m.Webhooks(ctx)
-	if err != nil && domain.KindOf(err) != domain.Conflict { // Conflict: the cluster format has no webhooks
+	if err != nil {
 		return unreadable(domain.CheckWebhooks)
 	}
 

@@ -32,7 +32,6 @@ type Options struct {
 	Directory Directory
 	Records   moderation.Images
 	Ownership *ownership.Guard
-	Format    func() int // the cluster format
 	Now       func() time.Time
 	Log       *slog.Logger
 }

@@ -28,7 +28,6 @@ type Options struct {
 	HashLists  domain.HashListService
 	Accounts   replay.Accounts
 	Users      moderation.Accounts // unlike Accounts, never stale
-	Format     func() int          // returns the cluster format, as far as this node knows it
 	Pool       *workers.Pool
 	Requests   *workers.Requests
 	// Comment returns a comment with the quotes that readers see, or the zero value if it is unknown.

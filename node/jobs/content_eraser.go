@@ -115,7 +115,7 @@ func (r *Runner) eraseItems(ctx context.Context, author domain.ID, kind domain.I
 	}
 
 	if postponed.Load() {
-		return domain.NeedsFormat(domain.Format11, domain.Format12)
+		return domain.NeedsFormat(domain.FloorFormat, domain.Format12)
 	}
 	return nil
 }
@@ -153,7 +153,7 @@ func (e ContentEraser) ContentErasures(ctx context.Context) ([]domain.ErasurePro
 	return e.r.ReadModel.ContentErasures(ctx)
 }
 
-// StartErasure stores the job. Before format 11 there is no job, so it deletes the content itself.
+// StartErasure stores the job.
 func (e ContentEraser) StartErasure(ctx context.Context, account domain.ID, content domain.ContentErasure) error {
 	return e.r.Users.StartErasure(ctx, account, content)
 }

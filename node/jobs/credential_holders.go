@@ -15,7 +15,7 @@ func (r *Runner) CredentialHolders() Job {
 		Name:  "holders of credentials",
 		Every: holdersEvery,
 		Retry: time.Second,
-		Ready: func() bool { return r.LeadsControl() },
+		Ready: r.LeadsControl,
 		Step: func(ctx context.Context) (bool, error) {
 			if r.CatchingUp() { // it may lack a ban
 				return false, errNotYet

@@ -25,7 +25,7 @@ const (
 	quietPeriod = time.Second
 )
 
-// Store keeps a [control.JobTable] durably. [control.Client] and [File] implement it.
+// Store keeps a [control.JobTable] durably. [control.Client] implements it.
 type Store interface {
 	UpdateJobs(ctx context.Context, cmd control.UpdateJobs) ([]control.JobRecord, error)
 	Jobs() control.JobTable
@@ -37,10 +37,9 @@ type Store interface {
 // attempt that stays was therefore interrupted by a crash. Progress clears the earlier attempts, and a job that has
 // collected [domain.MaxJobAttempts] is stopped.
 //
-// From cluster format 7, the attempts are in the control service, so they add up across nodes. In earlier formats each
-// node counts its own in a file.
+// The attempts are in the control service, so they add up across nodes.
 type Guard struct {
-	store   func() Store
+	store   Store
 	self    control.JobAttempt
 	log     *slog.Logger
 	running atomic.Int32
@@ -49,8 +48,8 @@ type Guard struct {
 
 var _ domain.JobGuard = (*Guard)(nil)
 
-// New returns a guard. It calls store for the store that the cluster's format allows.
-func New(node string, store func() Store, log *slog.Logger) *Guard {
+// New returns a guard.
+func New(node string, store Store, log *slog.Logger) *Guard {
 	return &Guard{store: store, self: control.JobAttempt{Runner: rand.Text(), Node: node}, log: log}
 }
 
@@ -108,7 +107,7 @@ func (g *Guard) Close(ctx context.Context) {
 
 // StoppedJobs implements [domain.JobGuard].
 func (g *Guard) StoppedJobs() (stopped []domain.StoppedJob) {
-	table := g.store().Jobs()
+	table := g.store.Jobs()
 	for _, id := range slices.Sorted(maps.Keys(table)) {
 		if r := table[id]; r.Stopped {
 			stopped = append(stopped, domain.StoppedJob{
@@ -123,7 +122,7 @@ func (g *Guard) StoppedJobs() (stopped []domain.StoppedJob) {
 
 // RetryJob implements [domain.JobGuard].
 func (g *Guard) RetryJob(ctx context.Context, id string) error {
-	if !g.store().Jobs()[id].Stopped {
+	if !g.store.Jobs()[id].Stopped {
 		return domain.Errorf(domain.NotFound, "There is no stopped job with this ID.")
 	}
 	return g.attempt(ctx, domain.Job{ID: id}).update(control.UpdateJobs{Action: control.JobForget})
@@ -151,9 +150,8 @@ func cause(r *control.JobRecord) string {
 // attempt is one run of some jobs.
 type attempt struct {
 	*Guard
-	ctx   context.Context
-	table Store // an attempt ends where it began, even if the format is raised
-	jobs  []domain.Job
+	ctx  context.Context
+	jobs []domain.Job
 
 	mu         sync.Mutex
 	position   uint64    // guarded by mu; the furthest position stored
@@ -161,7 +159,7 @@ type attempt struct {
 }
 
 func (g *Guard) attempt(ctx context.Context, jobs ...domain.Job) *attempt {
-	return &attempt{Guard: g, ctx: ctx, table: g.store(), jobs: jobs}
+	return &attempt{Guard: g, ctx: ctx, jobs: jobs}
 }
 
 func (a *attempt) send(cmd control.UpdateJobs) ([]control.JobRecord, error) {
@@ -170,7 +168,7 @@ func (a *attempt) send(cmd control.UpdateJobs) ([]control.JobRecord, error) {
 	cmd.Jobs = a.jobs
 	cmd.Attempt.Runner = a.self.Runner
 	cmd.Attempt.Node = a.self.Node
-	return a.table.UpdateJobs(ctx, cmd)
+	return a.store.UpdateJobs(ctx, cmd)
 }
 
 func (a *attempt) update(cmd control.UpdateJobs) error {
@@ -180,7 +178,7 @@ func (a *attempt) update(cmd control.UpdateJobs) error {
 
 // begin records the attempt, and narrows it to the jobs that may run. It fails if there is none.
 func (a *attempt) begin() (ids []string, err error) {
-	known := a.table.Jobs()
+	known := a.store.Jobs()
 	refusal := domain.ErrJobStopped
 	a.jobs = slices.DeleteFunc(slices.Clone(a.jobs), func(job domain.Job) bool { // polling a stopped job costs no write
 		r := known[job.ID]

@@ -18,13 +18,11 @@ const imageConcurrency = 8
 
 // ImageCleanup deletes the images that nothing uses.
 func (r *Runner) ImageCleanup() Job {
-	ready := func() bool { return true }
 	return Job{
 		Name:  "image cleanup",
 		Every: deletionPoll,
 		Wake:  r.imagesErased,
 		Retry: eraseRetry,
-		Ready: ready,
 		Step:  r.cleanUpImages,
 	}
 }

@@ -26,7 +26,7 @@ type Job struct {
 	resting chan time.Time // optional: offers the time of the next run while the job rests, or zero if it has none
 }
 
-// errNotYet says that a job waits for another node, a service or the cluster format. It is not logged.
+// errNotYet says that a job waits for another node or a service. It is not logged.
 var errNotYet = domain.Errorf(domain.Unavailable, "The job is waiting.")
 
 // Run repeats a job until ctx ends.

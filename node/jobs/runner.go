@@ -101,7 +101,7 @@ func (r *Runner) Start(ctx context.Context, jobs ...Job) {
 
 // StartOnLeader runs a job, after one interval, whenever this node leads the control service.
 func (r *Runner) StartOnLeader(ctx context.Context, j Job) {
-	j.Ready = func() bool { return r.LeadsControl() }
+	j.Ready = r.LeadsControl
 	j = r.started.add(j)
 	r.Go(func() {
 		j.rest(ctx, time.Now().Add(j.Every), nil)

@@ -17,7 +17,6 @@ func (r *Runner) SearchIndex(step func(context.Context) (more bool, err error)) 
 	return Job{
 		Name:  "search index",
 		Every: searchIndexEvery,
-		Ready: func() bool { return true },
 		Step: func(ctx context.Context) (more bool, err error) {
 			start := time.Now()
 			for more = true; more && err == nil && time.Since(start) < indexSlice; {

@@ -25,7 +25,6 @@ type Options struct {
 	Rules      domain.PluginService // the server-wide rules
 	Console    domain.RuleConsole
 	Site       func() *domain.Site
-	Format     func() int
 	System     domain.Principal // changes rules in the background
 	// Embedder returns the local model's embedding function, or nil if that model is off in a space.
 	Embedder func(ctx context.Context, space string) func(*domain.Item) ([]byte, error)

@@ -26,7 +26,6 @@ const (
 type Dispatcher struct {
 	Service *Service
 	Leads   func() bool // reports whether this node leads moderation shard 0
-	Format  func() int  // returns the cluster format
 	// Operator is the user who registers the local model.
 	Operator domain.Principal
 	Now      func() time.Time

@@ -16,7 +16,6 @@ func (d *Dispatcher) PastCalls(ctx context.Context, endpoints []domain.ModelEndp
 	since time.Time) (calls []time.Time, from time.Time, _ error) {
 	return d.Service.Moderation.PastModelCalls(ctx, moderation.CallScan{
 		Endpoints: endpoints,
-		Format:    d.Format(),
 		Since:     since,
 		Limit:     maxEstimateRevisions,
 	})

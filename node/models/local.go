@@ -107,7 +107,7 @@ func withReserve(ctx context.Context, seconds int) (context.Context, context.Can
 	return context.WithTimeout(ctx, wait)
 }
 
-// CompleteChecks implements edge.LocalModel.
+// CompleteChecks implements domain.ModelService.
 func (s *Service) CompleteChecks(ctx context.Context, texts []domain.JudgeText, verdicts []domain.Verdict) {
 	if !slices.ContainsFunc(verdicts, func(v domain.Verdict) bool { return v.ModelCheck != nil }) {
 		return
@@ -144,7 +144,7 @@ func statusOf(a domain.Action) domain.Status {
 	return domain.Approved
 }
 
-// LocalSettings implements edge.LocalModel.
+// LocalSettings implements domain.ModelService.
 func (s *Service) LocalSettings(ctx context.Context) (settings *domain.ModelSettings, languages []string) {
 	if s.Client.Local == nil {
 		return nil, nil
@@ -163,7 +163,7 @@ func (s *Service) Embedder(ctx context.Context, space string) func(*domain.Item)
 	return func(item *domain.Item) ([]byte, error) { return s.Client.Local.Embed(textInput(item).Text.Body) }
 }
 
-// ScoreLocally implements edge.LocalModel.
+// ScoreLocally implements domain.ModelService.
 func (s *Service) ScoreLocally(ctx context.Context, settings *domain.ModelSettings, language string,
 	texts []string) (all []domain.RuleOutcome, failed string) {
 	ctx, cancel := withReserve(ctx, settings.TimeoutSeconds)

@@ -32,7 +32,6 @@ type Backtests struct {
 	rules      *Controller
 	policy     control.Policy
 	leads      func() bool // whether this node leads control
-	format     func() int  // returns the cluster format
 	log        *slog.Logger
 	now        func() time.Time
 	pause      func(context.Context, time.Duration)
@@ -51,7 +50,6 @@ func NewBacktests(c *Controller, h *host.Host, node string, pause func(context.C
 		rules:      c,
 		policy:     c.policy,
 		leads:      c.leads,
-		format:     c.format,
 		log:        c.log,
 		now:        c.now,
 		pause:      pause,
@@ -67,14 +65,9 @@ func (b *Backtests) StartBacktest(ctx context.Context, c domain.StartBacktest) (
 	if !c.By.Operates(c.Space) {
 		return domain.Backtest{}, domain.Errorf(domain.Forbidden, "Only an operator may backtest a rule.")
 	}
-	format := domain.PlatformFormat
 	scope := ruleScope(b.rules)
 	if c.Space != domain.FirstSpace {
-		format = domain.Format6
 		scope = spaceRules{Controller: b.rules, slug: c.Space}
-	}
-	if err := domain.NeedsFormat(b.format(), format); err != nil {
-		return domain.Backtest{}, domain.Wrap(op, err)
 	}
 	set, err := scope.RuleSet(ctx)
 	if err != nil {

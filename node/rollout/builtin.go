@@ -11,13 +11,12 @@ import (
 )
 
 // seed registers the built-in rules. In a cluster that has never had rules, it also activates those that are on by
-// default. During a rolling upgrade, it waits until the cluster format is raised.
+// default.
 func (m *Controller) seed(ctx context.Context) error {
-	format := m.format()
-	if due := m.seedAgain.Load(); m.seeded.Load() && (due == 0 || int64(format) < due) {
+	if m.seeded.Load() {
 		return nil
 	}
-	builtin, due := supportedBuiltin(format)
+	builtin := rules.Builtin()
 	for _, b := range builtin {
 		if err := m.RegisterBuiltin(ctx, b); err != nil {
 			return fmt.Errorf("built-in rule %s: %w", b.Name, err)
@@ -38,23 +37,9 @@ func (m *Controller) seed(ctx context.Context) error {
 		return nil
 	})
 	if err == nil {
-		m.seedAgain.Store(int64(due))
 		m.seeded.Store(true)
 	}
 	return err
-}
-
-// supportedBuiltin returns the built-in rules that every node can run in a cluster format, and the next format that
-// adds one, or 0.
-func supportedBuiltin(format int) (supported []rules.Rule, next int) {
-	for _, b := range rules.Builtin() {
-		if b.Format <= format {
-			supported = append(supported, b)
-		} else if next == 0 || b.Format < next {
-			next = b.Format
-		}
-	}
-	return supported, next
 }
 
 // RegisterBuiltin uploads a built-in rule. If the rule runs the built-in module of an earlier release, the new module

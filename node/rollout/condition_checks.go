@@ -32,9 +32,8 @@ func ruleOf(set *domain.RuleSet, name string) domain.Rule {
 	return domain.Rule{Name: name}
 }
 
-// checkConditions refuses a new configuration for a rule if a node of an earlier release could not load it, if it
-// takes too long to parse, or if it has a flaw that neither the rule nor its history has. Loading reports all other
-// problems.
+// checkConditions refuses a new configuration for a rule if it takes too long to parse, or if it has a flaw that
+// neither the rule nor its history has. Loading reports all other problems.
 func (m *Controller) checkConditions(ctx context.Context, space string, rule *domain.Rule, c domain.Candidate) error {
 	earlier := [][]byte{rule.Config, rule.PrevConf}
 	for _, old := range running(rule) {
@@ -110,8 +109,7 @@ func decodeAll(rule string, texts [][]byte) (all []*conditions.Config) {
 
 func (m *Controller) environment(ctx context.Context, space string,
 	versions []domain.PluginVersion) (env conditions.Environment, err error) {
-	var lists []domain.NamedList
-	lists, err = m.registry.NamedLists(ctx, space)
+	lists, err := m.registry.NamedLists(ctx, space)
 	env = conditions.EnvironmentOf(lists)
 	for i := range versions {
 		if name := versions[i].Name; name != domain.ConditionsRule && !slices.Contains(env.Plugins, name) {

@@ -40,7 +40,6 @@ type Controller struct {
 	log        *slog.Logger
 	others     func(ctx context.Context, set domain.RuleSet) // see Options.PrepareOthers
 	leads      func() bool                                   // whether this node leads control
-	format     func() int                                    // see Options.Format
 	now        func() time.Time
 	console    console // this node's rule console
 	usage      func(ctx context.Context) []domain.RuleUsage
@@ -51,9 +50,8 @@ type Controller struct {
 	uploads    uploads
 	trips      trips
 	canaries   canaries
-	seeded     atomic.Bool  // the built-in rules are registered
-	seedAgain  atomic.Int64 // the cluster format that a postponed built-in rule waits for; 0: none
-	late       uint64       // the last generation for which reevaluateHeld has finished
+	seeded     atomic.Bool // the built-in rules are registered
+	late       uint64      // the last generation for which reevaluateHeld has finished
 
 	// listMu serializes this node's saves of lists, and its changes in spaces that use lists. Each is then checked
 	// against the memory of the others, and does not evict their uploads. It is locked before mu.
@@ -67,6 +65,14 @@ type Controller struct {
 }
 
 var _ domain.PluginService = (*Controller)(nil)
+
+// A console is the rule console of a plugin host.
+type console interface {
+	domain.RuleConsole
+	PoolMemory() int64
+	LacksDiskForImages() bool
+	ScriptMemory(d domain.Digest) int64
+}
 
 // Options are what a [Controller] needs from its node.
 type Options struct {
@@ -83,7 +89,6 @@ type Options struct {
 	Log        *slog.Logger
 	Now        func() time.Time
 	Leads      func() bool // reports whether this node leads the control service
-	Format     func() int  // returns the cluster format, as far as this node knows it
 
 	// PrepareOthers asks the other nodes to prepare a rule set, and returns when they have or after a timeout.
 	PrepareOthers func(ctx context.Context, set domain.RuleSet)
@@ -106,7 +111,6 @@ func New(o Options) *Controller {
 		log:        o.Log,
 		now:        o.Now,
 		leads:      o.Leads,
-		format:     o.Format,
 		others:     o.PrepareOthers,
 		usage:      o.Usage,
 		logs:       o.Logs,
@@ -175,7 +179,7 @@ func (m *Controller) prepareChanged(ctx context.Context, set, next domain.RuleSe
 	if err := m.checkChange(ctx, domain.FirstSpace, &set, &next); err != nil {
 		return err
 	}
-	if err := m.checkLists(ctx, domain.FirstSpace, set.Rules, next.Rules); err != nil {
+	if err := m.checkListMemory(ctx, domain.FirstSpace, set.Rules, next.Rules); err != nil {
 		return err
 	}
 	if err := m.runInlineTests(ctx, &set, &next); err != nil {
@@ -320,9 +324,4 @@ func (m *Controller) Prepared() (generation uint64, failure string) {
 	m.readyMu.Lock()
 	defer m.readyMu.Unlock()
 	return m.generation, m.failure
-}
-
-// platform returns an error while the cluster still has the first format, which lacks the plugin lifecycle.
-func (m *Controller) platform() error {
-	return nil
 }

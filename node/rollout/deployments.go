@@ -39,10 +39,6 @@ func NewDeployments(s Spaces, h *host.Host, pool *workers.Pool, requests *worker
 	}
 }
 
-func (s *Deployments) needsFormat9() error {
-	return nil
-}
-
 // Deployment implements domain.DeploymentService.
 func (s *Deployments) Deployment(ctx context.Context, space string) (domain.Deployment, error) {
 	d, err := s.spaces.rules.control.Deployment(ctx, space)

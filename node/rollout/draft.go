@@ -40,7 +40,6 @@ func newDraft(s Spaces, h *host.Host, by domain.Principal, space string) *draft 
 		policy:     m.policy,
 		moduleSize: m.moduleSize,
 		listMemory: m.listMemory,
-		format:     m.format,
 		now:        m.now,
 		accounts:   m.accounts,
 	}
@@ -77,7 +76,7 @@ func (d *draft) check(ctx context.Context, r *domain.DryRun) (err error) {
 		}
 	}
 	if len(d.problems) == 0 && d.space == domain.FirstSpace { // load checks the lists of a space
-		if err := d.checkLists(ctx); err != nil {
+		if err := d.checkListMemory(ctx); err != nil {
 			return err
 		}
 	}
@@ -93,13 +92,13 @@ func (d *draft) check(ctx context.Context, r *domain.DryRun) (err error) {
 	return nil
 }
 
-// checkLists reports a problem with the first changed rule whose lists do not fit beside those before it.
-func (d *draft) checkLists(ctx context.Context) error {
+// checkListMemory reports a problem with the first changed rule whose lists do not fit beside those before it.
+func (d *draft) checkListMemory(ctx context.Context) error {
 	unchanged := func(r domain.Rule) bool { return r.Changed <= d.before.Generation }
 	fitting := slices.DeleteFunc(slices.Clone(d.after.Rules), func(r domain.Rule) bool { return !unchanged(r) })
 	for _, r := range slices.DeleteFunc(slices.Clone(d.after.Rules), unchanged) {
 		fitting = append(fitting, r)
-		if err := d.rules.checkLists(ctx, d.space, d.before.Rules, fitting); err != nil {
+		if err := d.rules.checkListMemory(ctx, d.space, d.before.Rules, fitting); err != nil {
 			return d.report(domain.DraftProblem{Rule: r.Name}, err)
 		}
 	}
@@ -158,7 +157,7 @@ func (d *draft) changeList(ctx context.Context, l *domain.DraftList) error {
 	if d.space != domain.FirstSpace {
 		return nil
 	}
-	if err := d.rules.checkLists(ctx, d.space, d.before.Rules, d.after.Rules); err != nil {
+	if err := d.rules.checkListMemory(ctx, d.space, d.before.Rules, d.after.Rules); err != nil {
 		return err
 	}
 	return NewEditor(d.spaces).trySpaces(ctx, &c, version.Digest)

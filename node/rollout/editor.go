@@ -37,9 +37,6 @@ func (e Editor) scope(space string) ruleScope {
 	return spaceRules{e.spaces.rules, e.spaces, space}
 }
 
-// needsFormat6 returns the error for a feature that the cluster cannot use yet, or nil.
-func (m *Controller) needsFormat6() error { return nil }
-
 // Conditions implements domain.RuleEditor.
 func (e Editor) Conditions(ctx context.Context, space string) (domain.Rule, error) {
 	set, err := e.scope(space).RuleSet(ctx)
@@ -166,9 +163,5 @@ func (e Editor) withBodyDefaults(ctx context.Context, space string, rule *domain
 
 // Revisions implements domain.RuleEditor.
 func (e Editor) Revisions(ctx context.Context, space, rule string) ([]domain.RuleRevision, error) {
-	if m := e.spaces.rules; true {
-		return m.control.Revisions(ctx, space, rule)
-	}
-	set, err := e.scope(space).RuleSet(ctx)
-	return control.CurrentRevision(&set, rule), domain.Wrap("rollout.Revisions", err)
+	return e.spaces.rules.control.Revisions(ctx, space, rule)
 }

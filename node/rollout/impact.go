@@ -188,7 +188,7 @@ func (r *impactRun) oneSlot(ctx context.Context, pair *rulePair, cases []recorde
 			authors[c.Item.Author.ID] = author
 		}
 
-		before, after := author.decide(r.draft.rules.format(), pair, c)
+		before, after := author.decide(pair, c)
 		r.Add(&c.Case, before, after, pair.changes)
 		r.countUnrecorded(pair, c)
 		return true

@@ -14,14 +14,14 @@ type simulatedAuthor struct {
 }
 
 // decide returns both decisions about the author's next item, with their effects.
-func (a *simulatedAuthor) decide(format int, pair *rulePair, c *recordedCase) (before, after *domain.Decision) {
+func (a *simulatedAuthor) decide(pair *rulePair, c *recordedCase) (before, after *domain.Decision) {
 	others := a.otherLabels(c)
 	a.recorded = append(a.recorded, c.labeled...)
 
 	decide := func(author *moderation.DryRunAuthor, rules []*pairedRule) *domain.Decision {
 		labels := author.Labels(others, c.Item.At)
 		item := withLabels(c.Item, labels)
-		d := moderation.DryRun(format, item, evaluateAll(rules, c, item))
+		d := moderation.DryRun(item, evaluateAll(rules, c, item))
 		if !c.staffEdit {
 			author.Apply(d, labels, c.Item.At)
 		}

@@ -14,10 +14,8 @@ import (
 // pinLists returns a rule's configuration with the current versions of the named lists that it refers to.
 func (m *Controller) pinLists(ctx context.Context, space, rule string, config []byte) ([]byte, error) {
 	refs := ruleconfig.SetRefs(config)
-	format := domain.Format9
 	if rule == domain.ConditionsRule {
 		refs = ruleconfig.ListRefs(config)
-		format = domain.Format6
 	}
 
 	switch {
@@ -26,9 +24,6 @@ func (m *Controller) pinLists(ctx context.Context, space, rule string, config []
 		return ruleconfig.WithPins(config, nil), nil
 	default:
 		return config, nil
-	}
-	if err := domain.NeedsFormat(m.format(), format); err != nil {
-		return nil, err
 	}
 
 	lists, err := m.registry.NamedLists(ctx, space)
@@ -94,18 +89,12 @@ func (m *Controller) pinChange(ctx context.Context, space string, c *domain.SetR
 
 // NamedLists implements domain.RuleEditor.
 func (e Editor) NamedLists(ctx context.Context, space string) ([]domain.NamedList, error) {
-	if m := e.spaces.rules; true {
-		return m.control.NamedLists(ctx, space)
-	}
-	return nil, nil
+	return e.spaces.rules.control.NamedLists(ctx, space)
 }
 
 // NamedList implements domain.RuleEditor.
 func (e Editor) NamedList(ctx context.Context, space, name string) (domain.NamedList, error) {
-	if m := e.spaces.rules; true {
-		return m.control.NamedList(ctx, space, name)
-	}
-	return domain.NamedList{}, domain.Errorf(domain.NotFound, "List not found.")
+	return e.spaces.rules.control.NamedList(ctx, space, name)
 }
 
 // DeleteNamedList implements domain.RuleEditor.

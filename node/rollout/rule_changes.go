@@ -38,9 +38,6 @@ func (m *Controller) SetRule(ctx context.Context, c domain.SetRule) (domain.Rule
 }
 
 func (m *Controller) apply(ctx context.Context, c domain.SetRule, commit commitFunc) (domain.RuleSet, error) {
-	if err := control.RequireFormat(m.format(), &c); err != nil {
-		return domain.RuleSet{}, err
-	}
 	return m.commitChange(ctx, func() (domain.RuleSet, bool, error) { return m.trySet(ctx, c, commit) })
 }
 

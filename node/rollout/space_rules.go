@@ -110,7 +110,7 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 		}
 	}
 
-	if err := control.FitsSpace(s.format(), set); err != nil {
+	if err := control.FitsSpace(set); err != nil {
 		return err
 	}
 	if err := s.affords(ctx, active...); err != nil {
@@ -138,13 +138,13 @@ func (s spaceRules) starts(ctx context.Context, before, set *domain.RuleSet, nam
 	return err
 }
 
-// checkSpaceLists applies checkLists to a change of the space's rules.
+// checkSpaceLists applies checkListMemory to a change of the space's rules.
 func (s spaceRules) checkSpaceLists(ctx context.Context, before, next *domain.RuleSet) error {
 	current := slices.Clone(before.Rules)
 	for i := range current {
 		current[i].PrevConf = nil // a space has no fallbacks, so these lists are not in memory
 	}
-	return s.checkLists(ctx, s.slug, current, next.Rules)
+	return s.checkListMemory(ctx, s.slug, current, next.Rules)
 }
 
 // spaceLimits returns the limits of a space's rule. A space sets none, but built-in versions come with theirs.

@@ -47,7 +47,7 @@ func (p *Previews) TryDraft(ctx context.Context, space *domain.Space, conditions
 				outcomes = append(outcomes, o)
 			}
 		}
-		d = moderation.DryRun(p.rules.format(), item, outcomes)
+		d = moderation.DryRun(item, outcomes)
 		return nil
 	})
 	return d, domain.Wrap("rollout.TryComment", err)

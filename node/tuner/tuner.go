@@ -30,7 +30,6 @@ type Options struct {
 	Spaces     Spaces
 	Console    domain.RuleConsole
 	Accounts   replay.Accounts
-	Format     func() int // returns the cluster format, as far as this node knows it
 	Requests   *workers.Requests
 	// Pool should have the [Limits] and no other users, so that previews never wait for a run.
 	Pool *workers.Pool

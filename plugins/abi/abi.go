@@ -84,8 +84,7 @@ const (
 	MaxExempts     = 32
 )
 
-// MatchDisguised is a flag in the argument set of match_all, which then finds disguised words as match does. Before
-// cluster format 10, the call returns [BadArgument].
+// MatchDisguised is a flag in the argument set of match_all, which then finds disguised words as match does.
 const MatchDisguised = 1 << 30
 
 // An ErrorCode is a negative result of a host function.

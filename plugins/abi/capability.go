@@ -29,15 +29,14 @@ const (
 	CanExempt        // exempt
 	CanUseConditions // condition, rule_text
 
-	// CanAffectAuthors allows no host function, but the effects [NotifyLabel] and [AuthorLabelPrefix]. It requires
-	// cluster format 9.
+	// CanAffectAuthors allows no host function, but the effects [NotifyLabel] and [AuthorLabelPrefix].
 	CanAffectAuthors
 )
 
-// AllCapabilities are the capabilities that every cluster format supports.
+// AllCapabilities are the capabilities of the first ABI.
 const AllCapabilities = CanWASI<<1 - 1
 
-// ExtendedCapabilities are the capabilities that require cluster format 6.
+// ExtendedCapabilities are the capabilities that were added to it.
 const ExtendedCapabilities = CanReadOutcomes | CanExplain | CanExempt | CanUseConditions
 
 var capabilityWords = [...]string{"match", "regex", "norm", "hash", "lists", "counters", "kv", "rand", "time",

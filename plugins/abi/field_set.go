@@ -1,14 +1,15 @@
 package abi
 
 import (
+	"math/bits"
 	"strings"
 
 	"ticketing/domain"
 	"ticketing/internal/rules/rulefield"
 )
 
-// A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require cluster format 9 or later,
-// and a manifest that declares them.
+// A FieldSet is like [Fields], but also holds the fields from [FieldSlots] on. Those require a manifest that declares
+// them.
 type FieldSet uint64
 
 // fieldSetSlots is the number of bits in a FieldSet.
@@ -54,14 +55,22 @@ func fieldNamed(name string) FieldID {
 // Has reports whether a field is in the set.
 func (s FieldSet) Has(id FieldID) bool { return s>>id&1 != 0 }
 
-// NeedsFormat9 reports whether the set has a field from [FieldSlots] on.
-func (s FieldSet) NeedsFormat9() bool { return s>>FieldSlots != 0 }
+// Generation returns the generation of the set's newest field; see [FieldID.Generation].
+func (s FieldSet) Generation() int { return FieldID(max(bits.Len64(uint64(s))-1, 0)).Generation() }
 
-// NeedsFormat10 reports whether the set has a field that releases before cluster format 10 lack.
-func (s FieldSet) NeedsFormat10() bool { return s>>rulefield.Category != 0 }
-
-// NeedsFormat11 reports whether the set has a field that releases before cluster format 11 lack.
-func (s FieldSet) NeedsFormat11() bool { return s>>rulefield.TopicAgeHours != 0 }
+// Generation numbers the groups in which fields were added to the ABI, from 0 for those that have a slot. A module gets
+// BadArgument instead of Denied for a field that is newer than all that it declares, so that its decisions replay.
+func (id FieldID) Generation() int {
+	switch {
+	case id >= FieldID(rulefield.TopicAgeHours):
+		return 3
+	case id >= FieldID(rulefield.Category):
+		return 2
+	case id >= FieldSlots:
+		return 1
+	}
+	return 0
+}
 
 // Words returns the manifest names of the fields in the set, ordered by ID.
 func (s FieldSet) Words() []string {

@@ -5,22 +5,22 @@ import "ticketing/internal/rules/rulefield"
 // Fields is a set of fields. Bit n represents the field with ID n.
 type Fields uint32
 
-// AllFields are the fields that every cluster format supports. A module without a manifest gets exactly these.
+// AllFields are the fields of the first ABI. A module without a manifest gets exactly these.
 const AllFields Fields = 1<<FieldEnd - 2
 
-// ExtendedFields are the fields that require cluster format 6, and a manifest that declares them.
+// ExtendedFields require a manifest that declares them.
 const ExtendedFields Fields = 1<<(FieldAttributes+1) - 1<<FieldEnd
 
-// IdentityFields are the fields that require cluster format 7, and a manifest that declares them.
+// IdentityFields require a manifest that declares them.
 const IdentityFields Fields = 1<<FieldAuthorHandle | 1<<FieldAuthorID
 
-// ImageFields also require cluster format 7, and a manifest that declares them.
+// ImageFields also require a manifest that declares them.
 const ImageFields Fields = 1 << FieldImages
 
-// EmbeddingFields require cluster format 8, and a manifest that declares them.
+// EmbeddingFields require a manifest that declares them.
 const EmbeddingFields Fields = 1 << FieldEmbedding
 
-// KnownFields are the fields of the cluster formats up to 7.
+// KnownFields are the fields before [EmbeddingFields].
 const KnownFields = AllFields | ExtendedFields | IdentityFields | ImageFields
 
 // SearchedFields are the fields that support word matching.

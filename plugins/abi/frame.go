@@ -14,21 +14,19 @@ const (
 	HeaderSize = 32
 	EntrySize  = 12
 
-	FlagEdit      = 1 << 0 // in Header.Flags
-	FlagModerator = 1 << 1
-	FlagOperator  = 1 << 2
-	// FlagOnTopicLink is set from cluster format 7 on.
+	FlagEdit        = 1 << 0 // in Header.Flags
+	FlagModerator   = 1 << 1
+	FlagOperator    = 1 << 2
 	FlagOnTopicLink = 1 << 3
 	// FlagMixedAlphabets tells a rule with letter folding that many words mixed Latin and Cyrillic letters before.
 	FlagMixedAlphabets = 1 << 4
 
-	// These flags are set from cluster format 10 on. The package comment defines them.
+	// The package comment defines them.
 	FlagWebsite          = 1 << 5
 	FlagUnfamiliarScript = 1 << 6
 	FlagOnProbation      = 1 << 7
 	FlagVouched          = 1 << 8
 
-	// FlagUnfamiliarTopic is set from cluster format 11 on.
 	FlagUnfamiliarTopic = 1 << 9
 )
 

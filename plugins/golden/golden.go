@@ -6,23 +6,10 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	"ticketing/domain"
-	"ticketing/internal/textfile"
 )
-
-// NeedsFormat9 reports whether the tests of a valid manifest have a property that releases before cluster format 9
-// refuse.
-func NeedsFormat9(manifest []byte) bool {
-	var released struct {
-		domain.Manifest
-		Golden []domain.GoldenCase `json:"golden"`
-	}
-	return textfile.Strict(manifest, &released) != nil ||
-		slices.ContainsFunc(released.Golden, func(c domain.GoldenCase) bool { return c.Want.Effects != nil })
-}
 
 // Compare checks the outcome for a test's last item against the expectations that the test sets. It returns the
 // differences, or nil if there are none.

@@ -4,9 +4,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
-	"ticketing/internal/rules/ruleitem"
 	"ticketing/plugins/abi"
-	"ticketing/plugins/golden"
 	"ticketing/plugins/host/schema"
 	"ticketing/plugins/meter"
 )
@@ -28,8 +26,8 @@ func invalid(format string, args ...any) error {
 	return domain.Errorf(domain.Invalid, format, args...)
 }
 
-// Check implements domain.RuleEngine. It validates a new module, which must also have a schema of limited size and
-// declare nothing that the cluster format lacks. Nothing is compiled or run; the time is linear in the module's size.
+// Check implements domain.RuleEngine. It validates a new module, which must also have a schema of limited size.
+// Nothing is compiled or run; the time is linear in the module's size.
 func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 	if err := checkNewSchema(wasm); err != nil {
 		return domain.Manifest{}, domain.Wrap("host.Check", err)
@@ -38,36 +36,10 @@ func (h *Host) Check(wasm []byte) (domain.Manifest, error) {
 	if a == nil {
 		return domain.Manifest{}, err
 	}
-	if err == nil && h.opts.Format != nil {
-		err = domain.NeedsFormat(h.opts.Format(), a.format())
-	}
 	return a.manifest, err
 }
 
-// format returns the cluster format from which every node can read the manifest and provide what it declares, or 0.
-func (a *admittedModule) format() int {
-	testsTopic := func(g domain.GoldenTest) bool { return ruleitem.NeedsFormat10(g.Item) }
-	testsHistory := func(g domain.GoldenTest) bool { return ruleitem.NeedsFormat11(g.Item) }
-	switch {
-	case a.declared.NeedsFormat11(), slices.ContainsFunc(a.golden, testsHistory):
-		return domain.Format11
-	case a.declared.NeedsFormat10(), slices.ContainsFunc(a.golden, testsTopic):
-		return domain.Format10
-	case a.declared.NeedsFormat9(), a.can.Has(abi.CanAffectAuthors), a.testsNeedFormat9():
-		return domain.Format9
-	case isLargeScript(a.wasm):
-		return domain.Format9
-	case a.fields&abi.EmbeddingFields != 0:
-		return domain.Format8
-	case a.fields&(abi.IdentityFields|abi.ImageFields) != 0:
-		return domain.Format7
-	case a.fields&abi.ExtendedFields != 0 || a.can&abi.ExtendedCapabilities != 0:
-		return domain.Format6
-	}
-	return 0
-}
-
-// check is Check for a stored module: it ignores the cluster format and the size of the schema.
+// check is Check for a stored module: it ignores the size of the schema.
 func (h *Host) check(wasm []byte) (domain.Manifest, error) {
 	a, err := h.admitStored(wasm)
 	if a == nil {
@@ -147,14 +119,8 @@ func (a *admittedModule) loadManifest(section []byte) (err error) {
 	return err
 }
 
-// testsNeedFormat9 reports whether releases before cluster format 9 would refuse or fail the golden tests.
-func (a *admittedModule) testsNeedFormat9() bool {
-	return slices.ContainsFunc(a.module.Custom(abi.ManifestSection), golden.NeedsFormat9) ||
-		slices.ContainsFunc(a.golden, func(g domain.GoldenTest) bool { return len(a.listRefs(g.Config)) > 0 })
-}
-
 // forgetBinary lets the garbage collector free the uploaded module, which a loaded version does not need. Each script
-// contains the whole engine. Afterward, format must not be called.
+// contains the whole engine.
 func (a *admittedModule) forgetBinary() {
 	a.wasm = nil
 	a.module = a.module.Detached()

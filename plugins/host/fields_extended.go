@@ -13,11 +13,11 @@ import (
 // languageSample is how many bytes of an item the language detector gets.
 const languageSample = 2 << 10
 
-// knownFields returns the fields that exist for a module. One that declares no field of a later format gets the same
+// knownFields returns the fields that exist for a module. One that declares no later field gets the same
 // errors for their numbers as in earlier releases, so that its decisions replay.
 func (a *admittedModule) knownFields() abi.Fields {
 	switch {
-	case a.fields&abi.EmbeddingFields != 0, a.declared.NeedsFormat9():
+	case a.fields&abi.EmbeddingFields != 0, a.declared.Generation() > 0:
 		return abi.KnownFields | abi.EmbeddingFields
 	case a.fields&(abi.IdentityFields|abi.ImageFields) != 0:
 		return abi.KnownFields

@@ -15,8 +15,8 @@ const lastTextField = abi.FieldID(rulefield.Type)
 // maxPluginLinks is the number of links that the field links lists.
 const maxPluginLinks = 200
 
-// onDemandField is [call.field] for the fields of package rulefield. For a module that declares no field of a cluster
-// format, the numbers of that format are as invalid as in earlier releases, so that its decisions replay.
+// onDemandField is [call.field] for the fields of package rulefield. For a module that declares no field of a
+// generation, the numbers of that generation are as invalid as in earlier releases, so that its decisions replay.
 func (c *call) onDemandField(id uint32) (*abi.Field, abi.ErrorCode) {
 	declared := c.loaded.version.declared
 	if id > 0xffff {
@@ -29,8 +29,7 @@ func (c *call) onDemandField(id uint32) (*abi.Field, abi.ErrorCode) {
 	}
 	if !declared.Has(abi.FieldID(id)) {
 		c.denied |= 1 << id
-		if !declared.NeedsFormat9() || (spec.NeedsFormat10() && !declared.NeedsFormat10()) ||
-			(spec.NeedsFormat11() && !declared.NeedsFormat11()) {
+		if declared.Generation() < max(abi.FieldID(id).Generation(), 1) {
 			return nil, abi.BadArgument
 		}
 		return nil, abi.Denied

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/memstate"
 )
 
@@ -25,7 +26,7 @@ func (h *Host) OpenGauge(ctx context.Context, wasm, config []byte) (*Gauge, erro
 		return nil, err
 	}
 
-	s, err := h.newGoldenRunner(&testedVersion{version: v, words: h.wordsVersion()}, &domain.GoldenTest{Config: config})
+	s, err := h.newGoldenRunner(&testedVersion{version: v, words: words.Newest}, &domain.GoldenTest{Config: config})
 	if err == nil {
 		s.runner.call.limits.InitFuel = h.opts.Most.InitFuel
 		err = s.runner.startInstance(&s.view)

@@ -46,26 +46,17 @@ func (h *Host) Golden(ctx context.Context, d domain.Digest) ([]Trial, error) {
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	trials, err := h.runGolden(ctx, d, wasm, testOptions{words: h.wordsVersion()})
+	trials, err := h.runGolden(ctx, d, wasm, words.Newest)
 	return trials, domain.Wrap(op, err)
 }
 
-// testOptions select the conditions under which golden tests run.
-type testOptions struct {
-	words    words.Version
-	onlyFuel bool // grant no other limit that the manifest requests; see checkOlderNodes
-}
-
 // runGolden compiles a module and tests it as Golden describes.
-func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, o testOptions) ([]Trial, error) {
+func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, matching words.Version) ([]Trial, error) {
 	v, err := h.buildVersion(ctx, versionKey{digest: d}, wasm)
 	if err != nil {
 		return nil, err
 	}
 	defer v.close()
-	if o.onlyFuel {
-		h.grantOnlyFuel(v)
-	}
 	done := h.takeMemoryTurn(v)
 	defer done()
 
@@ -77,7 +68,7 @@ func (h *Host) runGolden(ctx context.Context, d domain.Digest, wasm []byte, o te
 			return nil, err
 		}
 	}
-	return h.runTrials(ctx, v, o.words, goldenFuelFor(v.manifest))
+	return h.runTrials(ctx, v, matching, goldenFuelFor(v.manifest))
 }
 
 // runTrials runs a version's golden tests on fresh instances, and then the passing ones on one shared instance per

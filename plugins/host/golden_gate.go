@@ -110,16 +110,12 @@ func (h *Host) ensureTested(ctx context.Context, d domain.Digest) error {
 // since V2. A module from before a cluster upgrade may expect a result that a later version corrects. That must not
 // stop it, because a node that cannot prepare a rule moderates nothing.
 func (h *Host) checkGolden(ctx context.Context, d domain.Digest, wasm []byte) error {
-	current := h.wordsVersion()
-	faults, err := h.goldenFaults(ctx, d, wasm, current)
+	faults, err := h.goldenFaults(ctx, d, wasm, words.Newest)
 	if err != nil || len(faults) == 0 {
 		return err
 	}
 
-	for other := words.V2; other <= words.Newest; other++ { // this node may not have heard of an upgrade yet
-		if other == current {
-			continue
-		}
+	for other := words.V2; other < words.Newest; other++ {
 		if otherFaults, err := h.goldenFaults(ctx, d, wasm, other); err == nil && len(otherFaults) == 0 {
 			h.opts.Log.Warn("a plugin's golden tests expect a different version of text matching; update them before "+
 				"the next upload", "digest", d, "test", faults[0].Case)

@@ -1,8 +1,6 @@
 package host
 
 import (
-	"context"
-
 	"ticketing/domain"
 	"ticketing/plugins/javascript"
 )
@@ -24,19 +22,6 @@ func goldenFuelFor(m domain.Manifest) uint64 {
 // [Host.Effective] lowers to the server's maximums. An operator can grant limits only to a version that has passed its
 // tests.
 func TestLimits(m domain.Manifest) domain.RuleLimits { return m.Limits }
-
-// grantOnlyFuel lowers the limits that a version under test requests to those that it gets with a grant of only fuel.
-func (h *Host) grantOnlyFuel(v *version) {
-	fuel := domain.RuleLimits{Fuel: v.manifest.Limits.Fuel, InitFuel: v.manifest.Limits.InitFuel}
-	v.manifest.Limits = h.Effective(domain.Rule{Limits: fuel}, v.manifest)
-}
-
-// checkOlderNodes returns Invalid if a module that has passed its golden tests would fail them on a node from before
-// cluster format 11, which grants them only fuel. Every node tests the modules of a rule set, and a node on which one
-// fails moderates nothing.
-func (h *Host) checkOlderNodes(ctx context.Context, d domain.Digest, wasm []byte) error {
-	return nil
-}
 
 // takeMemoryTurn lets only one module at a time run its tests with more than the large limits' memory, so that
 // concurrent uploads cannot add up beyond the node's memory budget. The caller must call done.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/compile"
 )
 
@@ -32,8 +33,6 @@ type Options struct {
 	GoldenCache *GoldenCache
 	// Tripped is called when a version's circuit breaker trips. It runs on the judge's goroutine, and must not block.
 	Tripped func(domain.RuleTrip)
-	// Format returns the cluster format, which selects the version of text matching. If nil, the newest is used.
-	Format func() int
 	// PoolMemory limits the idle instances of scripts and of spaces' rules, in bytes. It also sets how many calls can
 	// grow their memory by megabytes at the same time. 0 is no limit.
 	PoolMemory int64
@@ -127,7 +126,7 @@ func (h *Host) Prepare(ctx context.Context, set domain.RuleSet) error {
 		return domain.Wrap(op, err)
 	}
 
-	v := h.wordsVersion()
+	v := words.Newest
 	versions, err := h.acquire(ctx, set, v)
 	if err != nil {
 		return domain.Wrap(op, err)
@@ -166,11 +165,11 @@ func ruleError(rule *domain.Rule, err error) error {
 // Open implements domain.RuleEngine. It loads the set if it was not prepared, but runs no golden tests. Generation 0
 // marks a trial, whose calls are not counted in the usage and cannot trip a circuit breaker.
 func (h *Host) Open(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
-	j, err := h.open(ctx, set, judgeOptions{words: h.wordsVersion()})
+	j, err := h.open(ctx, set, judgeOptions{words: words.Newest})
 	if err != nil {
 		return nil, domain.Wrap("host.Open", err)
 	}
-	return withUpgrades(j, set), nil
+	return j, nil
 }
 
 // open loads a rule set and returns a judge for it. Unless the generation is 0, the new judge takes its predecessor's

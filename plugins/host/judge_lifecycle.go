@@ -125,11 +125,11 @@ func candidateVersion(c *domain.Candidate) string {
 
 // Next implements domain.Judge. The new judge takes over j's instances of unchanged rules. The caller still closes j.
 func (j *judge) Next(ctx context.Context, set domain.RuleSet) (domain.Judge, error) {
-	next, err := j.host.open(ctx, set, judgeOptions{words: j.host.wordsVersion(), predecessor: j})
+	next, err := j.host.open(ctx, set, judgeOptions{words: words.Newest, predecessor: j})
 	if err != nil {
 		return nil, domain.Wrap("host.Next", err)
 	}
-	return withUpgrades(next, set), nil
+	return next, nil
 }
 
 // Close implements domain.Judge.

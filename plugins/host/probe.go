@@ -15,10 +15,7 @@ func (h *Host) Probe(ctx context.Context, d domain.Digest) ([]domain.GoldenFault
 	if err != nil {
 		return nil, domain.Wrap(op, err)
 	}
-	faults, err := h.goldenFaults(ctx, d, wasm, h.wordsVersion())
-	if err == nil && len(faults) == 0 {
-		err = nil
-	}
+	faults, err := h.goldenFaults(ctx, d, wasm, words.Newest)
 	if err == nil && len(faults) == 0 {
 		h.goldenResults.store(d, h.opts.Now(), nil)
 	}
@@ -33,7 +30,7 @@ func (h *Host) goldenFaults(ctx context.Context, d domain.Digest, wasm []byte,
 		return nil, nil
 	}
 
-	trials, err := h.runGolden(ctx, d, wasm, testOptions{words: matching})
+	trials, err := h.runGolden(ctx, d, wasm, matching)
 	if err != nil {
 		return nil, err
 	}

@@ -36,7 +36,7 @@ func TestGoldenTestsEnd(t *testing.T) {
 		defer v.close()
 		v.golden = []domain.GoldenTest{{Name: "often", Item: domain.TestItem{Text: "x", Repeat: 1_000}}}
 		ctx = &shortContext{t.Context(), 0, ends}
-		trials, err := h.runTrials(ctx, v, h.wordsVersion(), left)
+		trials, err := h.runTrials(ctx, v, words.Newest, left)
 		if len(trials) > 0 {
 			f = trials[0].Fault
 		}

@@ -10,8 +10,8 @@ import (
 // rule set on the longest text.
 const ruleSetFuel = 200_000_000
 
-// A large rule set is one that needs cluster format 10 for its size. It gets higher limits than the ABI's usual ones.
-// Smaller sets keep the limits under which their decisions were made.
+// A large rule set is one that exceeds the ordinary totals of package conditions. It gets higher limits than the ABI's
+// usual ones. Smaller sets keep the limits under which their decisions were made.
 const (
 	// largeRuleSetHostCalls covers one call for each leaf, and the calls that report each rule as a match.
 	largeRuleSetHostCalls = 3 * abi.MaxHostCalls

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"ticketing/domain"
+	"ticketing/internal/text/words"
 )
 
 // A nameJudge evaluates display names with the rules of a rule set that apply to them. It has an instance of its own,
@@ -20,7 +21,7 @@ type nameJudge struct {
 // fails after an upgrade cannot prevent sign-ups. It also returns the rule's call, so that the caller can redirect its
 // log.
 func (h *Host) openForNames(ctx context.Context, rule domain.Rule) (domain.Judge, *call, error) {
-	j, err := h.openSingle(ctx, rule, h.wordsVersion())
+	j, err := h.openSingle(ctx, rule, words.Newest)
 	if err != nil {
 		return nil, nil, err
 	}

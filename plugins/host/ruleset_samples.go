@@ -54,7 +54,7 @@ func (h *Host) testRule(l *loadedRule, i int, fuel *int64) error {
 		*fuel -= int64(o.Fuel)
 
 		// Earlier releases did not append a test's tags to its text. A test that relies on that must not block changes.
-		if matched != test.Match && test.Item.Tags != "" && !test.NeedsFormat9() {
+		if matched != test.Match && test.Item.Tags != "" && !test.HasNewerProperties() {
 			test.Item.Body = &test.Item.Text
 			o, matched = s.matches(r, &test.Item)
 			*fuel -= int64(o.Fuel)

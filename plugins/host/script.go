@@ -18,13 +18,6 @@ const (
 	scriptInitFuel = 400_000_000
 )
 
-// isLargeScript reports whether a module is a script that is too large for scriptInitFuel, which is all that it would
-// get on a node of an earlier release.
-func isLargeScript(wasm []byte) bool {
-	p, ok := javascript.Project(wasm)
-	return ok && len(p.Script) > 128<<10
-}
-
 // scriptEngines is shared by all hosts of the process, because the editor and the plugin commands create a host for
 // each trial. Sharing is safe: compiled code is immutable, and imports find their host through the call's context.
 var scriptEngines = engineCache{byPages: map[uint32]*version{}}

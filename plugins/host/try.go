@@ -54,7 +54,7 @@ func (h *Host) Consult(ctx context.Context, rule domain.Rule) (domain.Judge, err
 // OpenUnlogged opens a rule's active version for items of every kind. Its evaluations stay out of the rule's log, where
 // they would look like live ones.
 func (h *Host) OpenUnlogged(ctx context.Context, rule domain.Rule) (domain.Judge, error) {
-	j, err := h.openSingle(ctx, rule, h.wordsVersion())
+	j, err := h.openSingle(ctx, rule, words.Newest)
 	if err != nil {
 		return nil, domain.Wrap("host.OpenUnlogged", err)
 	}
@@ -69,7 +69,7 @@ func (h *Host) openTested(ctx context.Context, rule domain.Rule) (domain.Judge, 
 	if rule.ForNames {
 		return h.openForNames(ctx, rule)
 	}
-	j, err := h.openSingle(ctx, rule, h.wordsVersion())
+	j, err := h.openSingle(ctx, rule, words.Newest)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -2,7 +2,6 @@ package host
 
 import (
 	"bytes"
-	"context"
 	"crypto/sha256"
 	"iter"
 	"maps"
@@ -165,20 +164,4 @@ func (c *listCache) compile(l wordList, v words.Version) *sharedList {
 	maps.DeleteFunc(c.byContent, func(_ listKey, p weak.Pointer[sharedList]) bool { return p.Value() == nil })
 	c.byContent[key] = weak.Make(shared)
 	return shared
-}
-
-// ListsNeedFormat10 reports whether releases before cluster format 10 cannot load the lists of a rule's active
-// configuration. It returns false if this release cannot load the rule either.
-func (h *Host) ListsNeedFormat10(ctx context.Context, rule domain.Rule) bool {
-	l, err := h.acquireRule(ctx, newLoadRequest(&rule, rule.Active, rule.Config, h.wordsVersion()))
-	if err != nil {
-		return false
-	}
-	defer h.release([]ruleVersions{{active: l}})
-
-	finders := []*words.Finder{l.config.words, l.config.disguised}
-	if l.config.rules != nil {
-		finders = append(finders, l.config.rules.words)
-	}
-	return slices.ContainsFunc(finders, func(f *words.Finder) bool { return f != nil && f.NeedsFormat10() })
 }

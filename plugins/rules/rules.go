@@ -24,7 +24,6 @@ type Rule struct {
 	Active bool              // active in a new cluster; otherwise only registered, for operators to activate
 	Former []domain.Digest   // digests of the default configurations of earlier releases
 	Limits domain.RuleLimits // initial limits, as if an operator had set them; zero means the defaults
-	Format int               // the cluster format from which on every node can run the module; zero: any
 	// Calibrated means that settings suit only the version they were chosen for: versions score or count differently.
 	// An upgrade therefore leaves a rule with a custom configuration on its version.
 	Calibrated bool
@@ -64,13 +63,10 @@ var builtins = sync.OnceValue(func() []Rule {
 	spam.Calibrated = true
 	conditions := builtin("conditions", false)
 	conditions.Limits.Fuel = 200_000_000 // a pattern costs its size times the text's length
-	conditions.Format = domain.Format7
 	learned := builtin(domain.LearnedRule, false)
 	learned.Limits.Fuel = 20_000_000 // about ten times the worst case
-	learned.Format = domain.Format8
 	personal := builtin(PersonalInfo, false)
 	personal.Limits.Fuel = 80_000_000 // about ten times the worst case
-	personal.Format = domain.Format9
 	links := builtin("links", false, "ffad5b3adbd2e57391acfeeabbd73f0cf46ef6d21c250382deb14f01c304e468")
 	links.Calibrated = true
 	return []Rule{

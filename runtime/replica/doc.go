@@ -66,8 +66,7 @@
 // # Installing a snapshot
 //
 // A snapshot arrives as the byte 2 followed by a stream (package pairs) whose pairs are chunks of SSTables; see
-// store.Node.SendTables. In cluster formats before domain.TablesFormat, the stream contains the shard's own pairs
-// instead; see [WriteCut]. Installation has these steps:
+// store.Node.SendTables. Installation has these steps:
 //
 //   - The sink verifies the stream as it arrives, and writes tables named <shard>-<ID>-<number>.sst to the spool
 //     directory. After the last frame, it fsyncs the tables and the directory.

@@ -90,7 +90,6 @@ type Config struct {
 	Fatal  func(error)
 	Logger *slog.Logger // default slog.Default()
 	Pace   *Pace        // throttles outgoing snapshots; shared by a node's replicas; nil for no limit
-	Tables func() bool  // whether all nodes accept snapshots as SSTables; nil means yes
 	// Heir, if set, is called with the target node of a leadership transfer, while this replica still leads. The
 	// transfer continues when Heir returns, so the target has time to call ReachOut.
 	Heir func(node string)

@@ -229,28 +229,14 @@ func (s *snapStore) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	return s.stream(&c, view)
 }
 
-// stream returns a reader that encodes the view on demand. Nodes that do not support tables get key-value pairs and
-// need the exact size in advance, which takes an extra pass.
+// stream returns a reader that encodes the view on demand.
 func (s *snapStore) stream(m *raft.SnapshotMeta, view *pebble.Snapshot) (*raft.SnapshotMeta, io.ReadCloser, error) {
-	write := s.r.writeTables
-	pace := s.r.cfg.Pace
 	m.Size = unsized
-	if s.r.cfg.Tables != nil && !s.r.cfg.Tables() {
-		write = s.r.writePairs
-		size := &countingWriter{Writer: io.Discard}
-		count := func(dst io.Writer) error { return write(dst, view) }
-		// Counting costs about a quarter as much as a transfer costs both nodes, so it runs at four times the rate.
-		if err := pace.Copy(size, s.r.transport.quit, 4, count); err != nil {
-			return nil, nil, errors.Join(err, view.Close())
-		}
-		m.Size = size.bytes
-	}
-
 	s.r.streams.Add(1)
 	stop := make(chan struct{})
 	return m, &outgoing{
 		writerStream: writerStream{write: func(dst io.Writer) error {
-			return pace.Copy(dst, stop, 1, func(dst io.Writer) error { return write(dst, view) })
+			return s.r.cfg.Pace.Copy(dst, stop, 1, func(dst io.Writer) error { return s.r.writeTables(dst, view) })
 		}},
 		stop: stop,
 		view: view,
@@ -296,10 +282,6 @@ func (r *Replica) writeTables(dst io.Writer, view pebble.Reader) error {
 		return err
 	}
 	return w.Finish(applied)
-}
-
-func (r *Replica) writePairs(dst io.Writer, view pebble.Reader) error {
-	return WriteCut(dst, view, r.cfg.Shard, nil)
 }
 
 // sweep removes this shard's spool files that the metadata does not refer to, which interrupted installs leave behind.

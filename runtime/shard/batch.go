@@ -25,7 +25,7 @@ type batch struct {
 	committed func()         // see Config.Proposing
 	serial    uint64
 	written   writeFilter
-	format    int // the cluster format; 0 means the first
+	format    int // the cluster format; 0 means the floor
 	expiryRan bool
 
 	jumped      bool // see View.ClockJumped
@@ -196,7 +196,7 @@ func (b *batch) entry() []byte {
 		Events: uint64(len(b.events)),
 		Format: b.format,
 	})
-	b.scratch = wire.AppendOps(b.scratch, b.format, b.body)
+	b.scratch = wire.AppendOps(b.scratch, b.body)
 	return bytes.Clone(b.scratch)
 }
 

@@ -79,10 +79,6 @@ func readReply(view *View, m *domain.Meta, use func(encoded []byte) error) (foun
 	return found, err
 }
 
-// evidentFormat is the first cluster format in which every member can deduplicate a [Creation] by finding its item.
-// Only writes check the format. Reads must not, because a new leader may not have learned it yet.
-const evidentFormat = 5
-
 // evident reports whether the state itself shows that a command was executed, so that it needs no dedupe record.
 func (h *Handler) evident(m *domain.Meta, cmd any) bool {
 	return h.unique != nil && !m.ID.Derived() && h.unique(cmd)

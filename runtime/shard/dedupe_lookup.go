@@ -7,7 +7,7 @@ import (
 	"ticketing/runtime/wire"
 )
 
-// OpFindReply returns the stored reply of a command without executing the command. It needs [domain.Format10].
+// OpFindReply returns the stored reply of a command without executing the command.
 const OpFindReply uint16 = 0xff03 // domain.Meta → FoundReply
 
 // FoundReply is the result of [OpFindReply].

@@ -21,7 +21,7 @@ const (
 	OpPassed       uint16 = 0xff43 // domain.Position → whether the shard has consumed up to it
 )
 
-// kindRedactedEvent occurs only in log entries, from format 6 on. Its value replaces a stored event.
+// kindRedactedEvent occurs only in log entries. Its value replaces a stored event.
 const kindRedactedEvent = store.KindEvent | 0x80
 
 // An Eraser removes external content from everything that a shard stores. The service handles its own state. Events

@@ -7,8 +7,7 @@ import (
 )
 
 // erasureMarker is the key of the erasure index's state. The value is the record at which the backfill continues, with
-// its kind, or empty once the index is complete. Writes maintain the index if the marker exists, whatever the cluster
-// format, because a new leader may not have learned the format yet.
+// its kind, or empty once the index is complete. Writes maintain the index if the marker exists.
 const erasureMarker = "\x00"
 
 // One step of the backfill reads at most backfillRecords records, and ends once it has backfillWrites index rows.

@@ -221,7 +221,7 @@ func (a *Actor) command(b *batch, h *Handler, r *Request) (any, error) {
 		mode := a.replyModeOf(tx, m)
 		if len(tx.own) > 0 || len(tx.events) > 0 {
 			final := mode == immediately && m.Fresh // the reply stays in this process, so no retry can follow
-			if !final && (tx.Format() < evidentFormat || !h.evident(m, r.Cmd)) {
+			if !final && !h.evident(m, r.Cmd) {
 				storeReply(tx, m, reply)
 			}
 			emitAudit(tx, m, r.Cmd, reply)

@@ -30,7 +30,7 @@ type EraseKeys struct {
 	domain.Meta `cbor:"1,keyasint"`
 	Keys        []Key  `cbor:"2,keyasint"`
 	Shard       int    `cbor:"3,keyasint,omitempty"`
-	Space       string `cbor:"500,keyasint,omitempty"` // that is being erased; older releases do not set it
+	Space       string `cbor:"500,keyasint,omitempty"` // that is being erased
 }
 
 // FindKeys is one step of a scan of the shard's whole state, which begins at the key from.

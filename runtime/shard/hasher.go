@@ -34,7 +34,7 @@ var (
 //
 // The caller runs Begin on every replica, and passes the highest result to each one's Choose. From Begin on, a replica
 // keeps a database snapshot after each entry, so it either has the chosen state or will reach it. Nothing is written to
-// the log, so this works in every cluster format, and whichever release the leader runs.
+// the log.
 type Hasher struct {
 	shard store.ShardID
 	db    *pebble.DB

@@ -13,8 +13,6 @@ import (
 // therefore cannot forget to update an index. Read it only where [View.IndexReady] says so.
 type Index struct {
 	Table byte
-	// Format is the cluster format from which the index is built. Zero means [domain.Format7].
-	Format int
 	// Sources are the tables that the backfill reads, in ascending order. Dependencies are further tables that Rows
 	// reads.
 	Sources, Dependencies string
@@ -52,8 +50,7 @@ func (v *View) IndexReady(table byte, slot domain.Slot) bool {
 	return v.Get(backfillKey(table, slot), &state) && len(state.Next) == 0
 }
 
-// maintains reports whether a bucket's backfill has begun. The cluster format cannot tell, because a new leader may
-// learn of an upgrade only after its first commands.
+// maintains reports whether a bucket's backfill has begun.
 func (v *View) maintains(table byte, slot domain.Slot) bool { return v.Has(backfillKey(table, slot)) }
 
 // A changedGroup is a group that a Tx has changed, with the rows that it had before.

@@ -14,14 +14,12 @@ const OpBackfill uint16 = 0xff50
 const backfillKeys = 256
 
 // Backfill is one step of building a shard's indexes for the data that it has. The shard stores the position with the
-// rows, so any node can send the next step. It needs [domain.Format7].
+// rows, so any node can send the next step.
 type Backfill struct {
 	domain.Meta `cbor:"1,keyasint"`
 	First       domain.Slot `cbor:"2,keyasint"` // the shard's first slot
 	End         domain.Slot `cbor:"3,keyasint"` // exclusive
-	// Format is the cluster format that the sender knows. A leader that has not heard of it refuses the step, because it
-	// would skip that format's indexes.
-	Format int `cbor:"4,keyasint,omitempty"`
+	// Key 4 was a cluster format, and must not be reused.
 }
 
 // BackfillHandler returns the operation that a service with [Spec.Indexes] or an erasure index must register.
@@ -33,14 +31,8 @@ func (s *Spec) Backfills() bool {
 }
 
 func backfill(tx *Tx, c *Backfill) (more bool, err error) {
-	if err := domain.NeedsFormat(tx.Format(), max(c.Format, domain.Format7)); err != nil {
-		return false, err
-	}
 	budget := backfillKeys
 	for i := range tx.indexes {
-		if tx.indexes[i].Format > tx.Format() {
-			continue
-		}
 		for bucket := c.First; bucket < c.End; bucket += BucketSlots {
 			if budget = tx.indexes[i].backfill(tx, bucket, budget); budget == 0 {
 				return true, nil

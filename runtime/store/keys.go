@@ -42,7 +42,7 @@ const (
 	KindDedupe                 // stored replies, for deduplicating retries
 	KindDead                   // dead letters
 
-	KindErasureIndex // records by external author or item; since cluster format 7
+	KindErasureIndex // records by external author or item
 )
 
 // nodeShard is the prefix of node-local keys.

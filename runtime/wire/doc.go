@@ -11,7 +11,7 @@
 //	op: 1 set          kind(1) | key length uvarint | key | value length uvarint | value
 //	    2 delete       kind(1) | key length uvarint | key
 //	    3 delete range kind(1) | from length uvarint | from | to length uvarint | to
-//	    4 compressed   one Snappy block that holds all operations of the entry; from cluster format 6 on
+//	    4 compressed   one Snappy block that holds all operations of the entry
 //
 // The format field is the cluster format at the time of evaluation. It is raised only when every member supports it, so
 // a binary that meets an unknown format is outdated, and stops.

@@ -1,6 +1,7 @@
 package wire
 
 import (
+	"cmp"
 	"encoding/binary"
 	"errors"
 	"fmt"
@@ -37,14 +38,14 @@ type EntryHeader struct {
 	Time   int64  // Unix milliseconds; never less than the previous entry's
 	Head   uint64 // sequence number of the last event before this entry
 	Events uint64 // number of events in this entry
-	// Format is the cluster format at evaluation, from 1 to 255. Zero means the first format. A replica that does not
+	// Format is the cluster format at evaluation, from 1 to 255. Zero means the floor. A replica that does not
 	// support the format must not execute the entry, because it could not read the data that the entry writes.
 	Format int
 }
 
 // AppendEntryHeader appends the header that starts an entry.
 func AppendEntryHeader(b []byte, h EntryHeader) []byte {
-	b = append(b, byte(max(h.Format, domain.FirstFormat)))
+	b = append(b, byte(cmp.Or(h.Format, domain.FloorFormat)))
 	b = binary.AppendUvarint(b, h.Base)
 	b = binary.AppendVarint(b, h.Time)
 	b = binary.AppendUvarint(b, h.Head)
@@ -71,9 +72,9 @@ func appendBytes(b, v []byte) []byte {
 	return append(binary.AppendUvarint(b, uint64(len(v))), v...)
 }
 
-// AppendOps appends all operations of an entry to its header, compressed if the cluster format allows it and it saves
-// space. Entries compress well, because events repeat their records, and IDs appear in both keys and values.
-func AppendOps(b []byte, format int, ops []byte) []byte {
+// AppendOps appends all operations of an entry to its header, compressed if that saves space. Entries compress well,
+// because events repeat their records, and IDs appear in both keys and values.
+func AppendOps(b []byte, ops []byte) []byte {
 	if len(ops) >= minCompressed && len(ops) <= maxCompressed {
 		b = slices.Grow(b, 1+snappy.MaxEncodedLen(len(ops)))
 		if block := snappy.Encode(b[len(b)+1:cap(b)], ops); len(block) < len(ops)-len(ops)/8 {
@@ -128,7 +129,7 @@ func (r *EntryReader) Reset(b []byte) error {
 	if ok != [4]bool{true, true, true, true} {
 		return fmt.Errorf("%w: header", ErrEntry)
 	}
-	if len(r.rest) > 0 && r.rest[0] == opCompressed && r.Header.Format >= domain.Format6 {
+	if len(r.rest) > 0 && r.rest[0] == opCompressed {
 		return r.decompress(r.rest[1:])
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 )
 
 func entryOf(format int, value []byte) []byte {
-	return AppendOps(AppendEntryHeader(nil, EntryHeader{Format: format}), format, AppendSet(nil, 2, []byte("k"), value))
+	return AppendOps(AppendEntryHeader(nil, EntryHeader{Format: format}), AppendSet(nil, 2, []byte("k"), value))
 }
 
 func TestEntriesAreCompressedFromFormat6(t *testing.T) {

@@ -128,9 +128,6 @@ func check(t *testing.T, root, path string) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if target == module && !within(rel, "test/compat/names") {
-			t.Errorf("%s imports the root package, which is for other modules: import ticketing/domain", path)
-		}
 		if reason := refused(rel, target); reason != "" && !strings.HasSuffix(path, "_test.go") {
 			t.Errorf("%s imports %s: %s", path, target, reason)
 		}

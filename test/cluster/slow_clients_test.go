@@ -113,7 +113,7 @@ func (s *smallSite) addImage(ctx context.Context, operator *client.Client) {
 	_, _ = rand.NewChaCha8([32]byte{}).Read(noise.Pix)
 	upload, err := operator.UploadImage(ctx, testimage.JPEG(noise))
 	succeeds(s.t, err)
-	_, err = operator.CreatePostWithImages(ctx, "", "A photo", "", client.AttachmentRef{ID: upload.ID})
+	_, err = operator.CreatePost(ctx, "", "A photo", "", client.WithImages(client.AttachmentRef{ID: upload.ID}))
 	succeeds(s.t, err)
 	s.image, _, _ = strings.Cut(upload.URL, "?")
 }

@@ -205,7 +205,7 @@ func (s *blog) upload(ctx context.Context) error {
 	return concurrently(domain.MaxImages, domain.MaxImages, func(int) error {
 		image, err := s.operator.UploadImage(ctx, s.photo)
 		if err == nil {
-			_, err = s.operator.CreatePostWithImages(ctx, "", "A photo", "", client.AttachmentRef{ID: image.ID})
+			_, err = s.operator.CreatePost(ctx, "", "A photo", "", client.WithImages(client.AttachmentRef{ID: image.ID}))
 		}
 		return err
 	})

@@ -16,7 +16,6 @@ import (
 
 	"ticketing/gateway"
 	"ticketing/test/compat"
-	"ticketing/test/testutil/shortrun"
 )
 
 // The API's description takes nothing back: no operation, parameter or field is gone, and none is narrower.
@@ -25,21 +24,11 @@ func TestAPIStays(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	releases := compat.Releases(t)
-	if shortrun.Enabled() {
-		// The API only grows, so the longest description is the newest, and that was compared with the others.
-		size := func(r compat.Release) int { return len(r.Read(t, "openapi.json")) }
-		releases = []compat.Release{slices.MaxFunc(releases, func(a, b compat.Release) int { return size(a) - size(b) })}
+	last := compat.Last(t)
+	if compat.Recording() {
+		last.Write(t, "openapi.json", withoutProse(t, d))
 	}
-
-	for _, r := range releases {
-		if compat.Recording() {
-			r.Write(t, "openapi.json", withoutProse(t, d))
-		}
-		for _, broken := range breaks(t, r.Read(t, "openapi.json"), d) {
-			t.Errorf("against %s: %s", r, broken)
-		}
-	}
+	compat.CheckAnnounced(t, "openapi.json", breaks(t, last.Read(t, "openapi.json"), d))
 }
 
 // grows are changes that a careful reader of answers does not notice: a new value, a longer text, more items.
@@ -50,21 +39,9 @@ var grows = regexp.MustCompile(`^response-.*(enum-value-added|-(length|items)-in
 var adds = regexp.MustCompile(`^(response-(optional-property-added|property-additional-properties-widened)|` +
 	`request-(body-one-of|property-enum-value)-added)$`)
 
-// takes are changes that the library calls harmless, though an answer has less than it had.
-var takes = regexp.MustCompile(`^response-(optional-property|non-success-status|property-enum-value)-removed$|^optional-response-header-removed$`)
-
-// looser are changes that take more than before, which the library cannot know: both bodies named alternatives of
-// members, one of which had to be there, and say so in words now, because generators made nothing useful of them.
-var looser = regexp.MustCompile("^(PUT /api/rules/{name}|POST /api/token): removed `subschema #1, subschema #2` from " +
-	"the request body `anyOf` list$")
-
-// revisionZero is a corrected wrong result: the Moderation API took revision 0 and reported it as revision 1. Only
-// callers that send 0 get it back.
-var revisionZero = regexp.MustCompile("/revision` response property's min was decreased from `1.00` to `0.00`")
-
-// ruleNames is a corrected description: releases already sent the names of spaces' rules, such as chess/conditions.
-var ruleNames = regexp.MustCompile(regexp.QuoteMeta("/rule` response's property pattern was changed from " +
-	"`^[a-z][a-z0-9-]{0,39}$` to `^(([a-z0-9-]{1,63}/)?[a-z][a-z0-9-]{0,39})?$`"))
+// takes are changes that the library calls harmless, though the API has less than it had.
+var takes = regexp.MustCompile(`^response-(optional-property|non-success-status|property-enum-value)-removed$|` +
+	`^optional-response-header-removed$|^api-(path-)?removed`)
 
 // breaks returns what programs that were written for one description miss in another.
 func breaks(t *testing.T, promised, offered []byte) (all []string) {
@@ -78,10 +55,7 @@ func breaks(t *testing.T, promised, offered []byte) (all []string) {
 		checker.INFO) {
 		id := c.GetId()
 		if (c.GetLevel() >= checker.WARN && !grows.MatchString(id) && !adds.MatchString(id)) || takes.MatchString(id) {
-			text := c.GetOperation() + " " + c.GetPath() + ": " + c.GetUncolorizedText(say)
-			if !looser.MatchString(text) && !revisionZero.MatchString(text) && !ruleNames.MatchString(text) {
-				all = append(all, text)
-			}
+			all = append(all, c.GetOperation()+" "+c.GetPath()+": "+c.GetUncolorizedText(say))
 		}
 	}
 	return all

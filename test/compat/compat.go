@@ -1,16 +1,16 @@
-// Package compat tests backward compatibility: clients, scripts and plugins that were written against a release must
-// keep working. release.sh records each release in testdata/RELEASE, and adds its Go names to names/released. A test
-// fails when the current code offers less than any release:
+// Package compat tests that programs which follow the last release's user docs keep working. release.sh records a
+// release in testdata/RELEASE. A test fails if the current code offers less than the last one, unless breaks.txt
+// announces that:
 //
 //   - openapi.json: the API description (api_test.go)
-//   - names/released: Go files that use every exported name of the public packages, and compare the comparable structs
+//   - go.txt: the Go client, the types in its signatures, and the plugin SDK (go_test.go)
 //   - commands.txt: commands and flags (cmd/ticketing)
 //   - settings.txt: settings with their defaults and environment variables (settings_test.go)
 //   - metrics.txt: metrics and their labels (node)
 //   - protocol.txt: the numbers that nodes exchange (protocol)
-//   - guests, verdicts.txt: compiled plugins and their verdicts (guests_test.go)
 //
-// Nothing that was released is ever removed; see CONTRIBUTING.md.
+// Stored data opens forever, so every release keeps its compiled plugins and their verdicts (guests_test.go), and its
+// data directories (fixtures).
 package compat
 
 import (
@@ -48,12 +48,23 @@ func Releases(t *testing.T) (all []Release) {
 	return all
 }
 
-// Keep calls [Release.Keep] for every release.
+// Last returns the last release, which is the only one whose interfaces are recorded.
+func Last(t *testing.T) Release {
+	t.Helper()
+	all := slices.DeleteFunc(Releases(t), func(r Release) bool {
+		_, err := os.Stat(r.Path("openapi.json"))
+		return err != nil && !Recording()
+	})
+	if len(all) != 1 {
+		t.Fatalf("the interfaces of %d releases are recorded: %v", len(all), all)
+	}
+	return all[0]
+}
+
+// Keep fails the test for each line of the last release's file that is neither in offered nor an announced break.
 func Keep(t *testing.T, name string, offered []string) {
 	t.Helper()
-	for _, r := range Releases(t) {
-		r.Keep(t, name, offered)
-	}
+	CheckAnnounced(t, name, Last(t).Missing(t, name, offered))
 }
 
 // Path returns the path of one of the release's files.
@@ -61,29 +72,21 @@ func (r Release) Path(name string) string {
 	return filepath.Join(checkout.Path("test/compat/testdata"), string(r), name)
 }
 
-// Keep fails the test for each line of a file that is not in offered. Additional lines in offered are fine.
-func (r Release) Keep(t *testing.T, name string, offered []string) {
+// Missing returns the lines of a file that are not in offered.
+func (r Release) Missing(t *testing.T, name string, offered []string) (missing []string) {
 	t.Helper()
+	slices.Sort(offered)
 	if Recording() {
-		slices.Sort(offered)
 		r.Write(t, name, []byte(strings.Join(offered, "\n")+"\n"))
-		return
+		return nil
 	}
 	for line := range strings.Lines(string(r.Read(t, name))) {
 		line = strings.TrimSuffix(line, "\n")
-		if !slices.Contains(offered, withRaisedDefault(line)) {
-			t.Errorf("release %s has this in %s, and the current code does not: %s", r, name, line)
+		if _, found := slices.BinarySearch(offered, line); !found {
+			missing = append(missing, line)
 		}
 	}
-}
-
-// withRaisedDefault returns a released line with today's default, if that is an upper limit which has been raised. Such
-// a server accepts everything that it did before.
-func withRaisedDefault(line string) string {
-	if before, ok := strings.CutSuffix(line, ` int "4096"`); ok && strings.Contains(line, "rules.module_size ") {
-		return before + ` int "8192"`
-	}
-	return line
+	return missing
 }
 
 // Read returns one of the release's files.

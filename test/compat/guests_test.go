@@ -31,7 +31,9 @@ func TestGuestsStay(t *testing.T) {
 		for _, file := range files {
 			answers = append(answers, answersOf(t, release, file)...)
 		}
-		release.Keep(t, "verdicts.txt", answers)
+		for _, verdict := range release.Missing(t, "verdicts.txt", answers) {
+			t.Errorf("a module of release %s no longer answers: %s", release, verdict)
+		}
 	}
 }
 

@@ -2,8 +2,7 @@
 // Keeps the topic list current.
 import {parse, patchChildren} from "./patch.js";
 
-// During a rolling upgrade, this script can also get the topic page of an earlier release.
-const feed = document.querySelector("#feed, #thread[hx-get]");
+const feed = document.querySelector("#feed");
 feed?.addEventListener("htmx:beforeSwap", (e) => {
   const {detail} = /** @type {CustomEvent} */ (e);
   detail.shouldSwap = false;

@@ -31,9 +31,6 @@ type Options struct {
 	Space *string
 	// Progress, if not nil, is called with the number of records that were just processed.
 	Progress func(records int)
-	// AddOnly sends no [api.RecordOrigin], which servers of earlier releases refuse. Existing records never change
-	// then.
-	AddOnly bool
 }
 
 // Counts counts the imported records of one type.
@@ -163,7 +160,7 @@ func (s *sender) flush(ctx context.Context) error {
 func (s *sender) finish(ctx context.Context, line int) error {
 	err := s.flush(ctx)
 	for _, slug := range slices.Sorted(maps.Keys(s.spaces)) {
-		if err == nil && !s.AddOnly && !s.memberFailed && !s.spaces[slug].IsZero() {
+		if err == nil && !s.memberFailed && !s.spaces[slug].IsZero() {
 			s.batch = []Line{{Record: api.Record{Type: api.RecordEnd, Space: slug}, Number: line}}
 			err = s.sendPhase(ctx, []string{api.RecordEnd})
 		}

@@ -18,16 +18,13 @@ var spaceTypes = []string{api.RecordSpace, api.RecordPolicies, api.RecordSanctio
 
 // translate replaces the references in a record by those on the server, and adds its origin.
 func (s *sender) translate(r api.Record) (api.Record, error) {
-	r.Origin = nil
-	if !s.AddOnly {
-		origin := s.origin
-		origin.User = cmp.Or(r.User, r.Author)
-		if r.Type == api.RecordEnd && !s.noteFailed { // without this user, the server deletes no notes or labels
-			origin.User = s.exportedBy
-		}
-		origin.Space = s.spaces[r.Space]
-		r.Origin = &origin
+	origin := s.origin
+	origin.User = cmp.Or(r.User, r.Author)
+	if r.Type == api.RecordEnd && !s.noteFailed { // without this user, the server deletes no notes or labels
+		origin.User = s.exportedBy
 	}
+	origin.Space = s.spaces[r.Space]
+	r.Origin = &origin
 	if p := r.Preferences; p != nil { // a mute or a follow that cannot be imported does not hold up the others
 		p.Mutes = slices.DeleteFunc(p.Mutes, func(id domain.ID) bool { return s.users[id].IsZero() })
 		for i, f := range p.Follows {
@@ -42,7 +39,7 @@ func (s *sender) translate(r api.Record) (api.Record, error) {
 			}
 		}
 	}
-	if s.origin.Version == 1 && !s.AddOnly {
+	if s.origin.Version == 1 {
 		r.Mentions = s.mentionsIn(r.Text)
 	}
 	r.Mentions = slices.DeleteFunc(r.Mentions, func(m api.RecordMention) bool { return s.users[m.User].IsZero() })

@@ -39,20 +39,10 @@ const (
 	MaxTests       = 600 // in all rules
 )
 
-// The limits of regular expressions before cluster format 7.
-const (
-	format6Patterns    = 64
-	format6Pattern     = 1_024
-	format6PatternSize = 2_000
-)
-
-// format9Totals returns the limits before cluster format 10, which counted disabled rules too.
-func format9Totals() totals {
+// ordinaryTotals returns the size above which a rule set is large, and runs with higher limits. Replays depend on it.
+func ordinaryTotals() totals {
 	return totals{rules: 100, leaves: 400, groups: 400, patterns: 128, patternSize: 6_000, tests: 200}
 }
-
-// format8Message is MaxMessage before cluster format 9.
-const format8Message = 500
 
 // A Config is the configuration of the plugin.
 type Config struct {
@@ -85,9 +75,9 @@ const (
 	Hold   Action = "hold"
 	Reject Action = "reject"
 	Allow  Action = "allow" // exempt from other rules
-	// Premoderate holds content without objecting to it: see [PremoderationLabel]. It needs cluster format 9.
+	// Premoderate holds content without objecting to it: see [PremoderationLabel].
 	Premoderate Action = "premoderate"
-	// Notify publishes content, and sends the rule's message to its author. It needs cluster format 9.
+	// Notify publishes content, and sends the rule's message to its author.
 	Notify Action = "notify"
 )
 
@@ -112,12 +102,12 @@ type Rule struct {
 	// Exempt names the rules of this configuration, or else the plugins, from which [Allow] exempts. Without names it
 	// exempts from all rules of this configuration that do not have a higher priority.
 	Exempt []string `json:"exempt,omitempty"`
-	// LabelAuthor gives the author of matching content a label. It needs cluster format 9, as does BodyOnly.
+	// LabelAuthor gives the author of matching content a label.
 	LabelAuthor *domain.LabelRequest `json:"labelAuthor,omitzero"`
 	// BodyOnly makes conditions about the text's length, equality and anchors ignore what is appended to the body. It
 	// is nil in rules that earlier releases saved; see [Config.SetBodyDefaults].
 	BodyOnly *bool `json:"bodyOnly,omitzero"`
-	// BeforeSending shows the message to the author of a draft that matches. It needs cluster format 11.
+	// BeforeSending shows the message to the author of a draft that matches.
 	BeforeSending bool `json:"beforeSending,omitzero"`
 
 	When  Node   `json:"when"`

@@ -4,10 +4,9 @@ import (
 	"slices"
 
 	"ticketing/internal/rules/rulefield"
-	"ticketing/internal/rules/ruleitem"
 )
 
-// The names of the fields that package rulefield declares. They need cluster format 9.
+// The names of the fields that package rulefield declares.
 const (
 	FieldSource         = "source"
 	FieldPreviousSource = "previousSource"
@@ -18,7 +17,7 @@ const (
 	FieldAuthorLabels   = "author.labels"
 )
 
-// The names of the fields that depend on a site's history. They need cluster format 11.
+// The names of the fields that depend on a site's history.
 const (
 	FieldTopicAge   = "topic.ageHours"
 	FieldNewDomains = "links.newDomains"
@@ -66,26 +65,4 @@ func (r *Rule) usesDeclared(is func(*rulefield.Field) bool) bool {
 // DeclaredFields returns the fields of package rulefield that the enabled rules read.
 func (c *Config) DeclaredFields() rulefield.Set {
 	return rulefield.Select(func(f *rulefield.Field) bool { return f.Condition != "" && c.Uses(f.Condition) })
-}
-
-// NeedsFormat11 reports whether a rule, even a disabled one, or one of its tests has something that releases before
-// cluster format 11 refuse.
-func (c *Config) NeedsFormat11() bool {
-	inTest := func(t Test) bool { return ruleitem.NeedsFormat11(t.Item) }
-	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
-		return r.BeforeSending || r.usesDeclared((*rulefield.Field).NeedsFormat11) ||
-			slices.ContainsFunc(r.Tests, inTest)
-	})
-}
-
-// needsFormat9 reports whether a rule has something that releases before cluster format 9 refuse.
-func (r *Rule) needsFormat9() bool {
-	switch {
-	case r.Action == Premoderate, r.Action == Notify, r.LabelAuthor != nil, r.BodyOnly != nil:
-		return true
-	case len(r.Message) > format8Message, r.Uses(FieldOrigin):
-		return true
-	}
-	return r.usesDeclared(func(*rulefield.Field) bool { return true }) ||
-		slices.ContainsFunc(r.Tests, Test.NeedsFormat9)
 }

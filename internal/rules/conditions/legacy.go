@@ -21,7 +21,7 @@ type legacyCondition struct {
 
 // Upgrade converts the conditions of version 1 into equivalent rules, and appends them to Rules. It leaves a condition
 // in place if no valid rule can express it, for example because it refers to a stored list by digest. Such a condition
-// keeps working. If the result would exceed a limit or need a newer cluster format, Upgrade changes nothing.
+// keeps working. If the result would exceed a limit, Upgrade changes nothing.
 func (c *Config) Upgrade() {
 	if len(c.Match)+len(c.Regex)+len(c.Any) == 0 {
 		return
@@ -31,7 +31,7 @@ func (c *Config) Upgrade() {
 	next.Match = next.convert(c.Match, true)
 	next.Regex = next.convert(c.Regex, true)
 	next.Any = next.convert(c.Any, false)
-	if next.Validate() == nil && next.NeedsFormat7() == c.NeedsFormat7() && next.NeedsFormat10() == c.NeedsFormat10() {
+	if next.Validate() == nil {
 		*c = next
 	}
 }

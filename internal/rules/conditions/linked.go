@@ -7,7 +7,7 @@ import (
 	"ticketing/domain"
 )
 
-// The fields that are known only for newcomers. They need cluster format 8.
+// The fields that are known only for newcomers.
 const (
 	FieldMailboxBanned      = "linked.mailboxBanned"
 	FieldNetworkBanned      = "linked.networkBanned"

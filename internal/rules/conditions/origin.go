@@ -5,7 +5,7 @@ import (
 	"ticketing/internal/rules/ruleitem"
 )
 
-// FieldOrigin says where content was written. It needs cluster format 9.
+// FieldOrigin says where content was written.
 const FieldOrigin = "origin"
 
 // The values of [FieldOrigin].

@@ -15,8 +15,8 @@ type Test struct {
 	Match bool            `json:"match"`
 }
 
-// NeedsFormat9 reports whether the item has a property that releases before cluster format 9 refuse in a rule's test.
-func (t Test) NeedsFormat9() bool {
+// HasNewerProperties reports whether the item has a property that tests gained after tags were appended to their text.
+func (t Test) HasNewerProperties() bool {
 	s := &t.Item
 	a := &s.Author
 	released := domain.TestItem{

@@ -10,7 +10,7 @@ import (
 	"ticketing/internal/rules/ruleitem"
 )
 
-// The names of the fields that say where content was written. They need cluster format 10.
+// The names of the fields that say where content was written.
 const (
 	FieldCategory      = "category"
 	FieldTopicByAuthor = "topic.byAuthor"
@@ -19,10 +19,9 @@ const (
 )
 
 // UsesTopic reports whether a rule, even a disabled one, or one of its tests refers to a category or a topic.
-// Releases before cluster format 10 cannot load such a configuration.
 func (c *Config) UsesTopic() bool {
-	aboutTopic := func(f *rulefield.Field) bool { return f.NeedsFormat10() && f.ID != rulefield.NewDomains }
-	inTest := func(t Test) bool { return ruleitem.NeedsFormat10(t.Item) }
+	aboutTopic := func(f *rulefield.Field) bool { return f.ID >= rulefield.Category && f.ID != rulefield.NewDomains }
+	inTest := func(t Test) bool { return ruleitem.HasTopic(t.Item) }
 	return slices.ContainsFunc(c.Rules, func(r Rule) bool {
 		return r.usesDeclared(aboutTopic) || slices.ContainsFunc(r.Tests, inTest)
 	})

@@ -21,8 +21,6 @@ type validator struct {
 
 	exempted []string // plugins
 	names    []string // of all rules
-	format7  bool     // something needs cluster format 7
-	format8  bool
 }
 
 // exceeds reports whether the enabled and the disabled rules together exceed a limit.
@@ -61,37 +59,11 @@ func (c *Config) Validate() error {
 }
 
 // ValidateStored is Validate without [Config.CheckPatternCost], which a stored configuration need not pass. It also
-// returns the result of [Config.NeedsFormat10], which saves parsing the expressions again.
-func (c *Config) ValidateStored() (needsFormat10 bool, _ error) {
+// reports whether the rule set is large, counting disabled rules too.
+func (c *Config) ValidateStored() (large bool, _ error) {
 	var v validator
 	err := v.config(c)
-	return err == nil && v.exceeds(format9Totals()), err
-}
-
-// NeedsFormat7 reports whether a valid configuration has something that releases before cluster format 7 refuse.
-func (c *Config) NeedsFormat7() bool {
-	var v validator
-	before := format9Totals()
-	before.patterns = format6Patterns
-	before.patternSize = format6PatternSize
-	return v.config(c) == nil && (v.format7 || v.exceeds(before))
-}
-
-// NeedsFormat8 is [Config.NeedsFormat7] for cluster format 8.
-func (c *Config) NeedsFormat8() bool {
-	var v validator
-	return v.config(c) == nil && v.format8
-}
-
-// NeedsFormat9 is [Config.NeedsFormat7] for the rules' additions in cluster format 9.
-func (c *Config) NeedsFormat9() bool {
-	return slices.ContainsFunc(c.Rules, func(r Rule) bool { return r.needsFormat9() })
-}
-
-// NeedsFormat10 reports whether a valid configuration is too large for releases before cluster format 10.
-func (c *Config) NeedsFormat10() bool {
-	needed, _ := c.ValidateStored()
-	return needed
+	return err == nil && v.exceeds(ordinaryTotals()), err
 }
 
 func (v *validator) config(c *Config) error {
@@ -183,13 +155,11 @@ func (v *validator) rule(path string, r *Rule) error {
 			"people; hold the content instead")
 	}
 	for i := range r.Tests {
-		v.format8 = v.format8 || r.Tests[i].Item.Linked != nil || r.Tests[i].Item.Author.ChallengePassed != nil
 		at := index(path+".tests", i)
 		v.tests++
 		if v.tests > MaxTests {
 			return errorAt(at, "the %s have more than %d tests in total", v.counted(), MaxTests)
 		}
-		v.format7 = v.format7 || r.Tests[i].Item.Author.Handle+r.Tests[i].Item.Author.ID != ""
 		if err := validateItem(at+".item", r.Tests[i].Item); err != nil {
 			return err
 		}

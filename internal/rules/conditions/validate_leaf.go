@@ -47,8 +47,6 @@ func (v *validator) leaf(path string, n *Node) error {
 	if err != nil {
 		return err
 	}
-	v.format7 = v.format7 || IsIdentifier(f.Name) || f.Name == FieldTags || isAboutImages(f.Name)
-	v.format8 = v.format8 || IsAboutNewcomer(f.Name)
 	op, ok := f.Operator(n.Op)
 	if !ok {
 		var names []string
@@ -156,7 +154,7 @@ func (v *validator) entry(path, entry string, f Field, t ValueType) error {
 		return errorAt(path, `%q is not the slug in a category's address, such as "marketplace"`, entry)
 	case t == TopicIDs && !isID(entry):
 		return errorAt(path, "%s", topicIDProblem(entry))
-	case isTag && (domain.Tags(entry).Check(domain.Format8) != nil || strings.Contains(entry, " ")):
+	case isTag && (domain.Tags(entry).Check() != nil || strings.Contains(entry, " ")):
 		return errorAt(path, `%q is not a tag as a post has it, such as "bug-report"`, entry)
 	case t == Labels && !isTag && len(entry) > maxParam:
 		return errorAt(path, "a label has at most %d bytes", maxParam)
@@ -177,7 +175,6 @@ func (v *validator) pattern(path, pattern string) error {
 	if err != nil {
 		return errorAt(path, "%v", err)
 	}
-	v.format7 = v.format7 || len(pattern) > format6Pattern || withoutComments(pattern) != pattern
 	v.patterns++
 	if v.patterns > MaxPatterns {
 		return errorAt(path, "the %s have more than %d regular expressions in total", v.counted(), MaxPatterns)

@@ -1,8 +1,8 @@
 // Package rulefield declares the fields of an item that rules read on demand. Each declaration yields the field's
 // number in the plugin ABI, its entry in the rule builder, its name in every SDK and its line in the reference.
 //
-// These fields need cluster format 9 or later, and are never in a frame, so they change nothing for a plugin that does
-// not declare them. Package plugins/abi defines the fields with lower numbers.
+// These fields are never in a frame, so they change nothing for a plugin that does not declare them. Package
+// plugins/abi defines the fields with lower numbers.
 package rulefield
 
 import (
@@ -228,14 +228,8 @@ func (f *Field) Property() string {
 	return strings.Join(words, "")
 }
 
-// NeedsFormat10 reports whether releases before cluster format 10 lack the field.
-func (f *Field) NeedsFormat10() bool { return f.ID >= Category }
-
-// NeedsFormat11 reports whether releases before cluster format 11 lack the field.
-func (f *Field) NeedsFormat11() bool { return f.ID >= TopicAgeHours }
-
-// NeedsFormat9Evidence reports whether the field is unknown for content that was stored before cluster format 9.
-func (f *Field) NeedsFormat9Evidence() bool {
+// recordedWithBody reports whether the field is unknown for content that was stored without its body.
+func (f *Field) recordedWithBody() bool {
 	return slices.Contains([]ID{Source, PreviousSource, AddedLines, StaffTags, AuthorLabels}, f.ID)
 }
 
@@ -256,11 +250,11 @@ func Select(reads func(*Field) bool) (set Set) {
 func (s Set) Unrecorded(it *domain.Item) bool {
 	lacksTopic := signalsOf(it).Topic == nil && it.ExternalAuthor == ""
 	return slices.ContainsFunc(s, func(f *Field) bool {
-		if f.NeedsFormat11() {
+		if f.ID >= TopicAgeHours {
 			_, known := f.Number(it)
 			return !known && (f.ID == NewDomains || it.ExternalAuthor == "")
 		}
-		return (f.NeedsFormat9Evidence() && !it.BodyRecorded()) || (f.NeedsFormat10() && lacksTopic)
+		return (f.recordedWithBody() && !it.BodyRecorded()) || (f.ID >= Category && lacksTopic)
 	})
 }
 

@@ -124,7 +124,7 @@ func checkChoice(path, value string, choices ...string) *Problem {
 }
 
 func checkTags(path string, tags domain.Tags) *Problem {
-	if tags.Check(domain.Format8) != nil {
+	if tags.Check() != nil {
 		return problem(path, `must be up to %d tags as a post has them, such as "bug-report"`, domain.MaxTags)
 	}
 	return nil

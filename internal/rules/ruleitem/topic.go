@@ -8,16 +8,9 @@ import (
 	"ticketing/domain"
 )
 
-// NeedsFormat10 reports whether a test item has a property that releases before cluster format 10 refuse.
-func NeedsFormat10(t domain.TestItem) bool {
-	hasNewSignal := t.UnfamiliarScript || t.Author.OnProbation || t.Author.Vouched
-	return hasNewSignal || describesTopic(&t) || slices.ContainsFunc(t.Earlier, NeedsFormat10)
-}
-
-// NeedsFormat11 reports whether a test item has a property that releases before cluster format 11 refuse.
-func NeedsFormat11(t domain.TestItem) bool {
-	return t.NewDomains != nil || t.UnfamiliarTopic || t.Topic.AgeHours != 0 ||
-		slices.ContainsFunc(t.Earlier, NeedsFormat11)
+// HasTopic reports whether a test item, or one of those before it, describes a category or a topic.
+func HasTopic(t domain.TestItem) bool {
+	return describesTopic(&t) || slices.ContainsFunc(t.Earlier, HasTopic)
 }
 
 func describesTopic(t *domain.TestItem) bool {

@@ -1,7 +1,6 @@
 package markdown
 
 import (
-	"slices"
 	"strings"
 	"sync"
 
@@ -48,12 +47,6 @@ func quoteSpans(p parser.Parser, source string) (spans []span) {
 		spans = append(spans, span{b.start, b.end})
 	}
 	return spans
-}
-
-// QuotesDependOnRelease reports whether a node of an earlier release would take other parts of a text for its [Quotes].
-func QuotesDependOnRelease(source string) bool {
-	return mayDependOnGrammar(source) &&
-		!slices.Equal(quoteSpans(firstRulesParser(), source), quoteSpans(rulesParser(), source))
 }
 
 // renumberQuotes converts omissions from the first grammar, in which a thematic break did not end a quote.

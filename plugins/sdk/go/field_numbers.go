@@ -2,8 +2,7 @@
 
 package rule
 
-// These fields require cluster format 9, 10 from Category on, or 11 from TopicAgeHours on. They are never
-// in the frame. Read them with ReadText, ReadBool or ReadJSON.
+// They are never in the frame. Read them with ReadText, ReadBool or ReadJSON.
 const (
 	// The body as it was typed, with its Markdown or HTML and its quotes.
 	Source Field = 32

@@ -23,7 +23,7 @@ type ImageMatch struct {
 	Distance int  // of the PDQ hashes, from 0 to 31 bits; 0 for an exact match
 }
 
-// Images returns the item's images. It requires the field "images" and cluster format 7.
+// Images returns the item's images. It requires the field "images".
 func Images() (all []Image) {
 	_ = json.Unmarshal(grow(func(buf []byte) int32 { return hostField(images, buf) }), &all)
 	return all

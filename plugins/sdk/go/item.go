@@ -27,8 +27,6 @@ const (
 	Revision         // number
 	AuthorName       // text
 
-	// The following fields require cluster format 6.
-
 	AccountAge     // number: like AuthorAge, but absent if unknown
 	Length         // number: characters in the text
 	EmailVerified  // number: 1 or 0; absent if the author has no email address
@@ -38,8 +36,6 @@ const (
 	DomainAuthors  // number: other new authors who recently linked to the same domain
 	language
 	attributes
-
-	// The following fields require cluster format 7.
 
 	AuthorHandle // text: without the @; absent if unknown
 	AuthorID     // text: the account's ID as the HTTP API shows it, or the author.id of a Moderation API call

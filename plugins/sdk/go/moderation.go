@@ -2,8 +2,6 @@ package rule
 
 import "encoding/json"
 
-// The functions in this file require cluster format 6.
-
 // Language returns the item's detected language as an ISO 639 code such as "de", or "" if it is unclear. It requires
 // the field "language".
 func Language() string {

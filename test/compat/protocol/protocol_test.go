@@ -16,9 +16,6 @@ import (
 	"ticketing/test/compat"
 )
 
-// unrecorded lists the releases that have no protocol.txt.
-var unrecorded = []compat.Release{"c03cc67", "916abab", "bfddd1e7", "c4763763"}
-
 // enumerations names one member of each block of constants whose values are sent to other nodes.
 var enumerations = []string{
 	"control.JobBegin",
@@ -168,11 +165,7 @@ func TestProtocolNumbersStay(t *testing.T) {
 		}
 	}
 
-	for _, release := range compat.Releases(t) {
-		if !slices.Contains(unrecorded, release) {
-			release.Keep(t, "protocol.txt", offered)
-		}
-	}
+	compat.Keep(t, "protocol.txt", offered)
 }
 
 // A literal cannot be renumbered by a line that is inserted above it, and one file shows which numbers are free.

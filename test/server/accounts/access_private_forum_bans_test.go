@@ -55,7 +55,7 @@ func TestBannedMemberLearnsNoLaterNames(t *testing.T) {
 	vic := s.Member("vic")
 	ann := s.Member("ann")
 	help := must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("Help")})).Slug
-	own := must(vic.CreatePostInCategory(s.Ctx, "", help, "Tents", "Which one is light?"))
+	own := must(vic.CreatePost(s.Ctx, "", "Tents", "Which one is light?", client.WithCategory(help)))
 	source := s.Post(ann, "", "Tomatoes need sun.")
 	path := "/posts/" + source.ID.String()
 	quote := "> Tomatoes need sun.\n>\n> — [ann](" + s.URL + path + ")\n\nThey do, @ann."

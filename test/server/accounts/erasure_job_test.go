@@ -93,6 +93,6 @@ func TestInterruptedDeletionLeavesItsSpaces(t *testing.T) {
 	ann := s.MemberIn("Ann", "club")
 
 	services := s.Node.Services()
-	must(services.AccountDeleter.DeleteAccount(s.Ctx, jobs.Operator, domain.RemoveUser{User: ann.ID}))
+	must(services.Users.DeleteAccount(s.Ctx, jobs.Operator, domain.RemoveUser{User: ann.ID}))
 	s.Until("the membership has ended", func() bool { return len(must(services.Spaces.RolesOf(s.Ctx, ann.ID))) == 0 })
 }

@@ -17,7 +17,7 @@ func TestFollowCategory(t *testing.T) {
 	must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("Help")}))
 	must(f.bob.FollowCategory(s.Ctx, "help"))
 	setEmailSettings(s, f.bob, client.EmailSettings{Spaces: "immediate"})
-	post := must(f.ann.CreatePostInCategory(s.Ctx, "", "help", "Tents", "Which one is light?")).ID
+	post := must(f.ann.CreatePost(s.Ctx, "", "Tents", "Which one is light?", client.WithCategory("help"))).ID
 	wantApproved(t, s.Comment(f.ann, post, "It has to fit in a pannier."))
 	wantApproved(t, s.PostWithTitle(f.ann, "", "Stoves", "This topic has no category."))
 	wantNotifications(s, f.bob, "space", "space")

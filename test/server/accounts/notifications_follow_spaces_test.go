@@ -78,8 +78,8 @@ func TestFollowsOfDeletedSpaceAreErased(t *testing.T) {
 		t.Fatal("the follow has no effect")
 	}
 
-	must(0, services.SpaceDeletion.MarkExported(s.Ctx, "club", s.Now()))
-	must(0, services.SpaceDeletion.DeleteSpace(s.Ctx,
+	must(0, services.Spaces.MarkExported(s.Ctx, "club", s.Now()))
+	must(0, services.Spaces.DeleteSpace(s.Ctx,
 		domain.DeleteSpace{By: domain.Principal{Roles: domain.RoleOperator}, Slug: "club"}))
 	s.Until("the follow is erased", func() bool { return followers() == 0 })
 }

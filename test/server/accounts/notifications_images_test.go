@@ -28,10 +28,7 @@ func TestEmailsAndWebhooksHaveNoImages(t *testing.T) {
 
 	must(s.Operator.ChangeSite(s.Ctx, must(s.Operator.Site(s.Ctx)).Version, client.SiteChange{ImageUploads: new(true)}))
 	image := must(f.bob.UploadImage(s.Ctx, testimage.JPEG(testimage.Photo(1, 640, 480)))).ID
-	id := must(f.bob.CreateCommentWithImages(s.Ctx, "", client.NewComment{
-		Post:   f.post,
-		Images: []client.AttachmentRef{{ID: image}},
-	})).ID
+	id := must(f.bob.CreateComment(s.Ctx, "", f.post, domain.ID{}, "", client.WithImages([]client.AttachmentRef{{ID: image}}...))).ID
 	s.WantListedStatus(f.post, id, domain.Held)
 
 	s.Decide(id, "approve", "")

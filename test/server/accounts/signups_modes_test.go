@@ -12,8 +12,7 @@ import (
 
 // redeem signs up with an invitation, and returns the status. Any success is 200.
 func redeem(s *testserver.Site, name, invitation string) int {
-	return testserver.StatusOf(s.Client("", "").SignUpWith(s.Ctx,
-		client.NewAccount{Email: name + "@example.org", Password: testserver.Password, Invitation: invitation}))
+	return testserver.StatusOf(s.Client("", "").SignUp(s.Ctx, name+"@example.org", testserver.Password, "", client.WithInvitation(invitation)))
 }
 
 func TestStoryInvitations(t *testing.T) {
@@ -62,12 +61,7 @@ func TestSignUpsWithApproval(t *testing.T) {
 
 	setSignUpMode(s, domain.SignUpsApproval)
 	ann := s.Client("", "")
-	u := must(ann.SignUpWith(s.Ctx, client.NewAccount{
-		Email:    "ann@example.org",
-		Password: testserver.Password,
-		Name:     "Ann",
-		Message:  "I ride <b>gravel</b>.",
-	}))
+	u := must(ann.SignUp(s.Ctx, "ann@example.org", testserver.Password, "Ann", client.WithMessage("I ride <b>gravel</b>.")))
 	must(0, ann.SignIn(s.Ctx, u.Email, testserver.Password))
 	wantApproval := func(want domain.Approval, status int) {
 		t.Helper()
@@ -99,11 +93,7 @@ func TestSignUpsWithApproval(t *testing.T) {
 	wantApproval("", 201)
 	s.Get(ann.Token(), "/dashboard/notices").Want(200, "The sign-up was approved")
 
-	invited := must(s.Client("", "").SignUpWith(s.Ctx, client.NewAccount{
-		Email:      "bob@example.org",
-		Password:   testserver.Password,
-		Invitation: must(s.Operator.CreateInvitation(s.Ctx, client.NewInvitation{})).URL,
-	}))
+	invited := must(s.Client("", "").SignUp(s.Ctx, "bob@example.org", testserver.Password, "", client.WithInvitation(must(s.Operator.CreateInvitation(s.Ctx, client.NewInvitation{})).URL)))
 	assert.Equal(t, "an invited member's approval", invited.Approval, "")
 
 	guest, _ := widget.Tokens("guestName", "Kim")
@@ -119,8 +109,7 @@ func TestApplicantLinkedToBan(t *testing.T) {
 	s.Ban("", s.SignIn(sam))
 
 	setSignUpMode(s, domain.SignUpsApproval)
-	must(s.Client("", "").SignUpWith(s.Ctx,
-		client.NewAccount{Email: "sam+2@example.org", Password: testserver.Password}))
+	must(s.Client("", "").SignUp(s.Ctx, "sam+2@example.org", testserver.Password, ""))
 	s.Until("the ticket", func() bool { return len(s.OpenTickets()) == 1 })
 	s.Get(s.Operator.Token(), "/queue").Want(200, "linked to a banned or muted author")
 	s.Do(s.Operator.Token(), "POST", "/queue/"+s.OpenTickets()[0].ID.String()+"/author", "author-note=+").WantRedirect()

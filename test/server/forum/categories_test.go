@@ -16,7 +16,7 @@ func addCategory(s *testserver.Site, name string) string {
 }
 
 func postInCategory(s *testserver.Site, by testserver.Member, slug, title string) client.Post {
-	return decidedPost(s, must(by.CreatePostInCategory(s.Ctx, "", slug, title, "More about "+title)))
+	return decidedPost(s, must(by.CreatePost(s.Ctx, "", title, "More about "+title, client.WithCategory(slug))))
 }
 
 // categoryCounts returns each category's slug, topics and comments, such as "help:1/2".

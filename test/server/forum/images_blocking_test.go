@@ -58,7 +58,7 @@ func newBlockFixture(t *testing.T) *blockFixture {
 func (f *blockFixture) postImage(file []byte, alt string) (client.Post, client.Ticket) {
 	s := f.site
 	ref := client.AttachmentRef{ID: must(f.ada.UploadImage(s.Ctx, file)).ID, Alt: alt}
-	p := must(f.ada.CreatePostWithImages(s.Ctx, "", "Look at this", "", ref))
+	p := must(f.ada.CreatePost(s.Ctx, "", "Look at this", "", client.WithImages(ref)))
 	return p, s.WantOpenTickets(f.moe.Client, 1)[0]
 }
 

@@ -34,7 +34,7 @@ func allowUploads(s *testserver.Site, on bool) {
 
 func postWithImages(s *testserver.Site, c *client.Client, images ...client.AttachmentRef) domain.ID {
 	s.T.Helper()
-	post := must(c.CreatePostWithImages(s.Ctx, "", "Show your garden", "Mine has ferns.", images...))
+	post := must(c.CreatePost(s.Ctx, "", "Show your garden", "Mine has ferns.", client.WithImages(images...)))
 	return s.WantPostStatus(c, post, domain.Approved).ID
 }
 
@@ -49,7 +49,7 @@ func (f *imageFixture) attach(c *client.Client, images ...client.AttachmentRef) 
 	s := f.site
 	s.T.Helper()
 	comment := client.NewComment{Post: f.post, Images: images}
-	return decidedComment(s, must(c.CreateCommentWithImages(s.Ctx, "", comment)))
+	return decidedComment(s, must(c.CreateComment(s.Ctx, "", comment /*FIX*/)))
 }
 
 // decidedComment reads a comment again, and checks that the rules have run on it.

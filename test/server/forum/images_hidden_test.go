@@ -161,7 +161,7 @@ func TestBanInASpaceAffectsOnlyItsImages(t *testing.T) {
 	held := uploadPhoto(s, inClub, 1)
 	draft := uploadPhoto(s, inClub, 2)
 	elsewhere := must(f.ann.UploadImage(s.Ctx, photo(3)))
-	must(inClub.CreatePostWithImages(s.Ctx, "", "Mine", "", held))
+	must(inClub.CreatePost(s.Ctx, "", "Mine", "", client.WithImages(held)))
 	s.Ban("club", f.ann)
 	f.wantSigned("held", held.ID, 404)
 	f.wantViewers("unattached", draft.ID)

@@ -130,7 +130,7 @@ func TestAttachingIsChecked(t *testing.T) {
 	used := uploadPhoto(s, f.ann.Client, 2)
 
 	write := func(key string, images ...client.AttachmentRef) (client.Comment, error) {
-		return f.ann.CreateCommentWithImages(s.Ctx, key, client.NewComment{Post: f.post, Images: images})
+		return f.ann.CreateComment(s.Ctx, key, f.post, domain.ID{}, "", client.WithImages(images...))
 	}
 
 	m := must(write("the-same-key", used))
@@ -151,7 +151,7 @@ func TestAttachingIsChecked(t *testing.T) {
 	}
 
 	assert.Equal(t, "a comment's image in a post",
-		testserver.StatusOf(f.ann.CreatePostWithImages(s.Ctx, "", "Mine", "", used)), 400)
+		testserver.StatusOf(f.ann.CreatePost(s.Ctx, "", "Mine", "", client.WithImages(used))), 400)
 	assert.Equal(t, "a moderator adds an image",
 		refusal(s.Operator.SetCommentImages(s.Ctx, f.post, m.ID, "*", used, uploadPhoto(s, s.Operator, 4))),
 		"400 Only the author can add images.")
@@ -168,8 +168,7 @@ func TestRetryAfterFailedComment(t *testing.T) {
 
 	s.Do(s.Operator.Token(), "PUT", lock, "")
 	for range 2 {
-		got := refusal(f.ann.CreateCommentWithImages(s.Ctx, "",
-			client.NewComment{Post: f.post, Images: []client.AttachmentRef{image}}))
+		got := refusal(f.ann.CreateComment(s.Ctx, "", f.post, domain.ID{}, "", client.WithImages(image)))
 		assert.Contains(t, "the refusal", got, "locked")
 	}
 
@@ -208,10 +207,10 @@ func TestTurningUploadsOff(t *testing.T) {
 	must(s.Operator.ChangeSpace(s.Ctx, "club", domain.SpaceChange{ImageUploads: new(false)}))
 	assert.Equal(t, "a space that overrides it", refusal(inClub.UploadImage(s.Ctx, photo(4))), "403"+off)
 	assert.Equal(t, "another space's upload",
-		refusal(inClub.CreatePostWithImages(s.Ctx, "", "Mine", "", uploadPhoto(s, f.ann.Client, 5))), "400"+off)
+		refusal(inClub.CreatePost(s.Ctx, "", "Mine", "", client.WithImages(uploadPhoto(s, f.ann.Client, 5)))), "400"+off)
 
 	must(s.Operator.ChangeSpace(s.Ctx, "club", domain.SpaceChange{ImageUploads: new(true)}))
-	must(inClub.CreatePostWithImages(s.Ctx, "", "Mine", "", uploadPhoto(s, inClub, 6)))
+	must(inClub.CreatePost(s.Ctx, "", "Mine", "", client.WithImages(uploadPhoto(s, inClub, 6))))
 }
 
 func sizeOf(file []byte) [2]int {

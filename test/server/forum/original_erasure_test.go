@@ -81,7 +81,7 @@ func TestModeratorErasesTheOriginalOfAnEarlierCorrection(t *testing.T) {
 	kept := uploadPhoto(s, f.ann.Client, 1)
 	dropped := uploadPhoto(s, f.ann.Client, 2)
 	written := client.NewComment{Post: f.post, Text: originalText, Images: []client.AttachmentRef{kept, dropped}}
-	m := decidedComment(s, must(f.ann.CreateCommentWithImages(s.Ctx, "", written)))
+	m := decidedComment(s, must(f.ann.CreateComment(s.Ctx, "", written /*FIX*/)))
 	approveComment(s, m)
 
 	// A removal copies the text and quotes it in its reason.

@@ -140,7 +140,7 @@ func TestRemovingTheSampleKeepsTheOwnersSettings(t *testing.T) {
 
 	changeSite(client.SiteChange{Description: new("Our own words.")})
 	must(s.Operator.ChangeCategory(s.Ctx, "workshop", client.CategoryChange{Color: new("#123456")}))
-	must(s.Operator.CreatePostInCategory(s.Ctx, "", "routes", "Along the dike", "It is flat all the way."))
+	must(s.Operator.CreatePost(s.Ctx, "", "Along the dike", "It is flat all the way.", client.WithCategory("routes")))
 	activateVouchers(s)
 	removeSample(s)
 

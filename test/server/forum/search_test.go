@@ -29,6 +29,6 @@ func TestSearchFindsTags(t *testing.T) {
 	s := testserver.Start(t, testserver.WithSpaces("chess"))
 	ada := s.In("chess", s.MemberOf("ada", "member", "chess"))
 
-	decidedPost(s, must(ada.CreateTaggedPost(s.Ctx, "", "A question", "Which move is best?", "endgame")))
+	decidedPost(s, must(ada.CreatePost(s.Ctx, "", "A question", "Which move is best?", client.WithTags("endgame"))))
 	assert.Equal(t, "results", len(must(ada.Search(s.Ctx, "endgame", client.Page{})).Items), 1)
 }

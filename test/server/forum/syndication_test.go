@@ -155,9 +155,8 @@ func TestFeedsShowPublishedImages(t *testing.T) {
 
 	first := upload(s.Operator, 1)
 	second := upload(s.Operator, 2)
-	post := must(s.Operator.CreatePostWithImages(s.Ctx, "", "My garden", "It has ferns.", first))
-	must(s.Operator.CreateCommentWithImages(s.Ctx, "",
-		client.NewComment{Post: post.ID, Images: []client.AttachmentRef{second}}))
+	post := must(s.Operator.CreatePost(s.Ctx, "", "My garden", "It has ferns.", client.WithImages(first)))
+	must(s.Operator.CreateComment(s.Ctx, "", post.ID, domain.ID{}, "", client.WithImages(second)))
 	ada := s.Member("ada")
 	held := s.Comment(ada, post.ID, "Mine are taller.")
 	wantInCommentList(s, ada, held, domain.Approved)

@@ -19,9 +19,9 @@ func TestStoryTaggedTopics(t *testing.T) {
 	chess := s.In("chess", ada)
 	visitor := s.Client("", "")
 	all := client.Page{}
-	first := decidedPost(s, must(chess.CreateTaggedPost(s.Ctx, "", "First", "A text", "End Games", "#help", "HELP")))
+	first := decidedPost(s, must(chess.CreatePost(s.Ctx, "", "First", "A text", client.WithTags("End Games", "#help", "HELP"))))
 
-	decidedPost(s, must(ada.CreateTaggedPost(s.Ctx, "", "Second", "Another text", "help")))
+	decidedPost(s, must(ada.CreatePost(s.Ctx, "", "Second", "Another text", client.WithTags("help"))))
 	assert.Equal(t, "normalized", first.Tags, "end-games help")
 	assert.Equal(t, "a member's list", titlesOf(ada.TaggedTopics(s.Ctx, "Help", all)), []string{"Second", "First"})
 	assert.Equal(t, "one space", titlesOf(chess.TaggedTopics(s.Ctx, "help", all)), []string{"First"})
@@ -32,7 +32,7 @@ func TestStoryTaggedTopics(t *testing.T) {
 		titlesOf(ada.TaggedTopics(s.Ctx, "help", client.Page{Cursor: next})), []string{"First"})
 	s.Get(ada.Token(), "/api/topics?tag=%3Cb%3E").Want(200, `"items":[]`)
 	s.Get(ada.Token(), "/?tag=a/b").Want(200, "No topic has this tag.")
-	decidedPost(s, must(ada.CreateTaggedPost(s.Ctx, "", "Third", "A third text", "Straße")))
+	decidedPost(s, must(ada.CreatePost(s.Ctx, "", "Third", "A third text", client.WithTags("Straße"))))
 	assert.Equal(t, "another case", titlesOf(ada.TaggedTopics(s.Ctx, "STRASSE", all)), []string{"Third"})
 	s.Get(ada.Token(), "/search?kind=tag").Want(400, "The kind must be post or comment.")
 	assert.Equal(t, "a bad tag", testserver.StatusOf(ada.SetTags(s.Ctx, first.ID, "*", "<b>")), 400)
@@ -65,7 +65,7 @@ func TestRulesReadAndSetTags(t *testing.T) {
 			"when":{"field":"title","op":"containsWord","value":"gambit"}}`)
 
 	write := func(title string, tags ...string) client.Post {
-		return decidedPost(s, must(s.In("chess", ada).CreateTaggedPost(s.Ctx, "", title, "About "+title, tags...)))
+		return decidedPost(s, must(s.In("chess", ada).CreatePost(s.Ctx, "", title, "About "+title, client.WithTags(tags...))))
 	}
 
 	sale := write("A board", "boards", "for sale")
@@ -100,7 +100,7 @@ func TestStaffPagesShowTags(t *testing.T) {
 	s := testserver.Start(t)
 	ada := s.Member("ada")
 	operator := s.Operator.Token()
-	insult := decidedPost(s, must(ada.CreateTaggedPost(s.Ctx, "", "Weekend plans", "A walk.", "you-worthless-idiot")))
+	insult := decidedPost(s, must(ada.CreatePost(s.Ctx, "", "Weekend plans", "A walk.", client.WithTags("you-worthless-idiot"))))
 
 	assert.Equal(t, "quotations in the reason", strings.Count(insult.Reason, "idiot"), 1)
 	ticket := s.TicketAbout(insult.ID).ID.String()
@@ -116,7 +116,7 @@ func TestStaffPagesShowTags(t *testing.T) {
 	}
 
 	s.SetRules("", `{"name":"words","when":{"field":"content","op":"containsWord","value":"cheat codes"}}`)
-	post := decidedPost(s, must(ada.CreateTaggedPost(s.Ctx, "", "Openings", "Which is best?", "help")))
+	post := decidedPost(s, must(ada.CreatePost(s.Ctx, "", "Openings", "Which is best?", client.WithTags("help"))))
 	must(ada.SetTags(s.Ctx, post.ID, "*", "cheat codes"))
 	s.Get(operator, "/queue/"+s.TicketAbout(post.ID).ID.String()).
 		Want(200, "Published version", "<bdi>help</bdi>", "cheat-codes",
@@ -160,7 +160,7 @@ func TestModeratorChangesOnlyTags(t *testing.T) {
 	assert.Equal(t, "a rejected post's tags", rejected.Tags, "spam")
 
 	bob := s.Member("bob")
-	post := decidedPost(s, must(bob.CreateTaggedPost(s.Ctx, "", "Openings", "Wich is best?", "help")))
+	post := decidedPost(s, must(bob.CreatePost(s.Ctx, "", "Openings", "Wich is best?", client.WithTags("help"))))
 	sorted := retag(post, "help", "theory")
 	assert.Equal(t, "a published post's status", sorted.Status, domain.Approved)
 	assert.Equal(t, "a published post has a moderator's edit", sorted.EditedByModerator, false)

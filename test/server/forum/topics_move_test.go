@@ -18,7 +18,7 @@ func TestMoveThread(t *testing.T) {
 	gus := s.MemberOf("gus", "moderator", "golf")
 	s.SetRules("chess", `{"name":"chess","when":{"field":"text","op":"containsWord","value":"bunker"}}`)
 	s.SetRules("golf", `{"name":"golf","when":{"field":"text","op":"containsWord","value":"gambit"}}`)
-	post := decidedPost(s, must(s.In("chess", ada).CreateTaggedPost(s.Ctx, "", "Putting", "How far?", "help")))
+	post := decidedPost(s, must(s.In("chess", ada).CreatePost(s.Ctx, "", "Putting", "How far?", client.WithTags("help"))))
 	comment := s.Comment(ada, post.ID, "Keep your wrists still")
 	held := s.Comment(ada, post.ID, "Mind the bunker")
 	ticket := ticketInQueue(s, cid, held.ID)

@@ -64,7 +64,7 @@ func (w *walnutTopic) sendNoticeAbout(path string) {
 // replyWithPhoto publishes a reply by Bob that has only a photo, and returns the photo's URL.
 func (w *walnutTopic) replyWithPhoto() string {
 	photo := []client.AttachmentRef{uploadPhoto(w.Site, w.bob.Client, 1)}
-	made := must(w.bob.CreateCommentWithImages(w.Ctx, "", client.NewComment{Post: w.post.ID, Images: photo}))
+	made := must(w.bob.CreateComment(w.Ctx, "", w.post.ID, domain.ID{}, "", client.WithImages(photo...)))
 	approveComment(w.Site, made)
 	return (*made.Images)[0].URL
 }

@@ -19,7 +19,7 @@ func TestExportKeepsCategories(t *testing.T) {
 		StaffThreads: new(true),
 	}))
 	must(to.Operator.CreateCategory(to.Ctx, client.CategoryChange{Name: new("C#")}))
-	id := must(from.Member("Ann").CreatePostInCategory(from.Ctx, "", "c", "Templates", "How do they work?")).ID
+	id := must(from.Member("Ann").CreatePost(from.Ctx, "", "Templates", "How do they work?", client.WithCategory("c"))).ID
 	must(from.Member("Bob").FollowCategory(from.Ctx, "news"))
 
 	importExport(to, exportOf(from, ""))
@@ -46,7 +46,7 @@ func TestImportedContentKnowsItsCategory(t *testing.T) {
 	to := testserver.Start(t)
 	must(from.Operator.CreateCategory(from.Ctx, client.CategoryChange{Name: new("News")}))
 	ann := from.Member("Ann")
-	from.Comment(ann, must(ann.CreatePostInCategory(from.Ctx, "", "news", "Release", "It is out.")).ID, "Enjoy it.")
+	from.Comment(ann, must(ann.CreatePost(from.Ctx, "", "Release", "It is out.", client.WithCategory("news"))).ID, "Enjoy it.")
 	from.Comment(ann, from.Post(ann, "", "Something else").ID, "Anyone?")
 
 	importExport(to, exportOf(from, ""))

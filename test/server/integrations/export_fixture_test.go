@@ -21,7 +21,7 @@ import (
 func memberWithHandle(s *testserver.Site, name string) *client.Client {
 	c := s.Client("", "")
 	email := strings.ToLower(name) + "@example.org"
-	must(c.SignUpWithHandle(s.Ctx, email, testserver.Password, name, "the-"+strings.ToLower(name)))
+	must(c.SignUp(s.Ctx, email, testserver.Password, name, client.WithHandle("the-"+strings.ToLower(name))))
 	must(0, c.SignIn(s.Ctx, email, testserver.Password))
 	return c
 }

@@ -28,7 +28,7 @@ func setPicture(s *testserver.Site, user domain.ID, seed uint64) {
 	facts, files, err := services.ImageDecoder.ConvertImage(s.Ctx, testimage.PhotoFile(seed))
 	upload := must(services.Images.SaveImage(s.Ctx,
 		domain.SaveImage{Owner: user, Image: must(facts, err), Files: files, Use: domain.ImageUse{Profile: true}}))
-	_, _, err = services.Pictures.ChangePicture(s.Ctx, domain.ChangePicture{
+	_, _, err = services.ProfileEdits.ChangePicture(s.Ctx, domain.ChangePicture{
 		By:     domain.Principal{ID: user},
 		User:   user,
 		Action: domain.PictureSet,
@@ -48,11 +48,10 @@ func newGallery(s *testserver.Site) *gallery {
 	g := &gallery{site: s}
 	must(s.Operator.ChangeSite(s.Ctx, client.AnyVersion, client.SiteChange{ImageUploads: new(true)}))
 	g.bob = s.Member("Bob").Client
-	post := must(s.Operator.CreatePostWithImages(s.Ctx, "", "Gardens", "", uploadPhoto(s, s.Operator, 1))).ID
+	post := must(s.Operator.CreatePost(s.Ctx, "", "Gardens", "", client.WithImages(uploadPhoto(s, s.Operator, 1)))).ID
 	assert.Equal(s.T, "the post's status", must(s.Operator.Post(s.Ctx, post)).Status, domain.Approved)
 
-	g.comment = wantDecided(s, g.bob, must(g.bob.CreateCommentWithImages(s.Ctx, "",
-		client.NewComment{Post: post, Images: []client.AttachmentRef{uploadPhoto(s, g.bob, 2)}})))
+	g.comment = wantDecided(s, g.bob, must(g.bob.CreateComment(s.Ctx, "", post, domain.ID{}, "", client.WithImages(uploadPhoto(s, g.bob, 2)))))
 	ticket := s.WantOpenTickets(s.Operator, 1)[0]
 	must(s.Operator.Decide(s.Ctx, ticket.ID, "*", domain.OutcomeApprove, ""))
 	g.comment = s.WantCommentStatus(g.bob, g.comment, domain.Approved)

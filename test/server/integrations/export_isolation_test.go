@@ -65,7 +65,7 @@ func TestPlaceholderAddressesAreReserved(t *testing.T) {
 	siteAccount := domain.PageName{Space: "blog", Address: "blog.example"}.ID().String() + "@import.invalid"
 
 	for email, want := range map[string]int{siteAccount: 400, "a@App.Invalid": 400, "a@example.invalid": 200} {
-		status := testserver.StatusOf(visitor.SignUpWithHandle(s.Ctx, email, testserver.Password, "Eve", ""))
+		status := testserver.StatusOf(visitor.SignUp(s.Ctx, email, testserver.Password, "Eve", client.WithHandle("")))
 		assert.Equal(t, "signing up as "+email, status, want)
 	}
 

@@ -28,7 +28,7 @@ func TestMoveKeepsDecisionsAboutPeople(t *testing.T) {
 
 	for _, handle := range []string{"the-fan", "the-unknown"} {
 		stranger := to.Client("", "")
-		must(stranger.SignUpWithHandle(to.Ctx, handle+"@example.org", testserver.Password, "Stranger", handle))
+		must(stranger.SignUp(to.Ctx, handle+"@example.org", testserver.Password, "Stranger", client.WithHandle(handle)))
 	}
 
 	hook := must(to.Operator.CreateWebhook(to.Ctx, client.NewWebhook{}))

@@ -3,6 +3,7 @@ package integrations_test
 import (
 	"testing"
 
+	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/testserver"
@@ -13,7 +14,7 @@ func TestExportKeepsTags(t *testing.T) {
 	from := testserver.Start(t)
 	to := testserver.Start(t)
 	ann := from.Member("Ann")
-	post := must(ann.CreateTaggedPost(from.Ctx, "", "Touring", "Which bicycle?", "help"))
+	post := must(ann.CreatePost(from.Ctx, "", "Touring", "Which bicycle?", client.WithTags("help")))
 	from.WantPostStatus(ann, post, domain.Approved)
 
 	from.Do(ann.Token(), "PATCH", "/api/posts/"+post.ID.String(), `{"body":"`+testserver.HeldText+`","tags":["links"]}`,

@@ -51,7 +51,7 @@ func TestTicketShowsTheReportedTags(t *testing.T) {
 	bob := s.Member("bob")
 	operator := s.Operator.Token()
 
-	post := must(ada.CreateTaggedPost(s.Ctx, "", "The shed", "It needs paint.", "unsorted"))
+	post := must(ada.CreatePost(s.Ctx, "", "The shed", "It needs paint.", client.WithTags("unsorted")))
 	listed := must(s.Operator.Feed(s.Ctx, client.Page{IDs: []domain.ID{post.ID}})).Items
 	if len(listed) != 1 || listed[0].Version <= post.Version {
 		t.Fatalf("the feed has %+v, want the decided revision", listed)

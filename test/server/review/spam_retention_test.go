@@ -123,12 +123,7 @@ func TestSpamExpirySparesMembers(t *testing.T) {
 	reader := s.Member("Rea")
 	fan := s.Member("Fay")
 	must(fan.LikePost(s.Ctx, topic.ID))
-	invited := must(s.Client("", "").SignUpWith(s.Ctx, client.NewAccount{
-		Email:      "ivy@example.org",
-		Name:       "Ivy",
-		Password:   testserver.Password,
-		Invitation: must(s.Operator.CreateInvitation(s.Ctx, client.NewInvitation{})).URL,
-	}))
+	invited := must(s.Client("", "").SignUp(s.Ctx, "ivy@example.org", testserver.Password, "Ivy", client.WithInvitation(must(s.Operator.CreateInvitation(s.Ctx, client.NewInvitation{})).URL)))
 
 	skipWallDays(s, 2)
 	must(0, s.Client("", "").SignIn(s.Ctx, reader.Email, testserver.Password))

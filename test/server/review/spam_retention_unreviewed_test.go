@@ -74,11 +74,7 @@ func TestExpiredTicketFollowsItsContent(t *testing.T) {
 	topic := must(s.Operator.CreatePost(s.Ctx, "", "Tulips", "They are up."))
 	photographer := s.Member("Pia")
 	image := must(photographer.UploadImage(s.Ctx, testimage.JPEG(testimage.Photo(1, 200, 200))))
-	photo := must(photographer.CreateCommentWithImages(s.Ctx, "", client.NewComment{
-		Post:   topic.ID,
-		Text:   "https://photos.example.net",
-		Images: []client.AttachmentRef{{ID: image.ID}},
-	}))
+	photo := must(photographer.CreateComment(s.Ctx, "", topic.ID, domain.ID{}, "https://photos.example.net", client.WithImages([]client.AttachmentRef{{ID: image.ID}}...)))
 	erased := commentOnBlog(s, newGuest(s, "Eva"), "https://bulbs.example.com")
 	rejected := commentOnBlog(s, newGuest(s, "Rex"), "https://seeds.example.org")
 	tickets := map[domain.ID]domain.ID{}

@@ -61,7 +61,7 @@ var bodyCases = []bodyCase{
 // submit sends the case's content, and returns the decision's ID and status. Only external content has an itemID.
 func (c *bodyCase) submit(s *testserver.Site, author *client.Client, itemID string) (domain.ID, domain.Status) {
 	if c.author == "" {
-		d := s.LastDecision(must(author.CreateTaggedPost(s.Ctx, "", "A title", c.body, c.tags...)).ID)
+		d := s.LastDecision(must(author.CreatePost(s.Ctx, "", "A title", c.body, client.WithTags(c.tags...))).ID)
 		return d.ID, d.Status
 	}
 

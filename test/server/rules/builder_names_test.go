@@ -42,7 +42,7 @@ func TestRulesForOneKindLeaveNamesAlone(t *testing.T) {
 
 	ann := s.Member("Ann")
 	for name, refused := range map[string]bool{"Okapi": false, "scoped": false, "Zebra": true, "unscoped": true} {
-		_, handle := s.Client("", "").SignUpWithHandle(s.Ctx, name+"@example.com", testserver.Password, "Bo Li", name)
+		_, handle := s.Client("", "").SignUp(s.Ctx, name+"@example.com", testserver.Password, "Bo Li", client.WithHandle(name))
 		_, signUp := s.Client("", "").SignUp(s.Ctx, name+"@example.org", testserver.Password, name)
 		_, rename := ann.SetName(s.Ctx, name)
 		for _, err := range []error{signUp, rename, handle} {

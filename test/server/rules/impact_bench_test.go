@@ -33,7 +33,7 @@ func BenchmarkPageBacktest(b *testing.B) {
 		}
 		b.Run(name, func(b *testing.B) {
 			for b.Loop() {
-				got := must(services.Backtester.Backtest(s.Ctx, operator, domain.FirstSpace, change))
+				got := must(services.Deployments.Backtest(s.Ctx, operator, domain.FirstSpace, change))
 				if got.Impact == nil || got.Impact.Evaluated != domain.PreviewDecisions {
 					b.Fatalf("the result is %+v", got)
 				}

@@ -8,7 +8,6 @@ import (
 
 	"ticketing/client"
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/browser"
 	"ticketing/test/testutil/hosttest"
@@ -297,7 +296,7 @@ func TestPluginPageBacktestsTheUploadedVersion(t *testing.T) {
 
 // unreliableBacktester changes the result of each backtest before a save.
 type unreliableBacktester struct {
-	edge.Backtester
+	domain.DeploymentService
 	change func(*domain.Impact) error
 }
 
@@ -324,7 +323,7 @@ func TestSlowOrFailedBacktestSaysSoAndSaves(t *testing.T) {
 			}},
 	} {
 		services := s.Node.Services()
-		services.Backtester = unreliableBacktester{services.Backtester, tc.change}
+		services.Deployments = unreliableBacktester{services.Deployments, tc.change}
 		other := s.OtherGateway(services, s.Node)
 
 		rules := other.OpenForm(other.Operator, "/plugins", "choices")
@@ -340,7 +339,7 @@ func TestOnlyOperatorsBacktestPlugins(t *testing.T) {
 
 	for _, tc := range []struct{ space, rule string }{{"app", "spam"}, {domain.FirstSpace, domain.ConditionsRule}} {
 		change := &domain.DryRun{Rules: []domain.DraftRule{{Name: tc.rule}}, Items: 1}
-		_, err := s.Node.Services().Backtester.Backtest(s.Ctx, moderator, tc.space, change)
+		_, err := s.Node.Services().Deployments.Backtest(s.Ctx, moderator, tc.space, change)
 		assert.Equal(t, "a backtest of "+tc.rule, domain.KindOf(err), domain.Forbidden)
 	}
 }

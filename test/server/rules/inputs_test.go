@@ -3,6 +3,7 @@ package rules_test
 import (
 	"testing"
 
+	"ticketing/client"
 	"ticketing/domain"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/testserver"
@@ -57,7 +58,7 @@ func TestStoryRulesSeeEditsAndModeratorsTags(t *testing.T) {
 	must(ann.EditPost(s.Ctx, post.ID, "*", "Roses", "Cut in May.\n# Pruning\n# Feeding"))
 	assert.Equal(t, "a second edit that keeps the heading", replayedStatus(s, post.ID), domain.Held)
 
-	own := must(bob.CreateTaggedPost(s.Ctx, "", "Tulips", "When do they flower?", "duplicate"))
+	own := must(bob.CreatePost(s.Ctx, "", "Tulips", "When do they flower?", client.WithTags("duplicate")))
 	must(ann.Report(s.Ctx, domain.KindPost, own.ID, "Seen before."))
 	assert.Equal(t, "a reported post with its author's tag", replayedStatus(s, own.ID), domain.Approved)
 

@@ -31,7 +31,7 @@ func addCategory(s *testserver.Site, name string) string {
 }
 
 func postIn(s *testserver.Site, by testserver.Member, category, body string) domain.ID {
-	return must(by.CreatePostInCategory(s.Ctx, "", category, "For sale", body)).ID
+	return must(by.CreatePost(s.Ctx, "", "For sale", body, client.WithCategory(category))).ID
 }
 
 // echoedTopic returns what the rule echo has recorded in an item's latest decision.
@@ -91,7 +91,7 @@ func TestRulesKnowTheTopic(t *testing.T) {
 		assert.Equal(t, what, echoedTopic(s, item), fmt.Sprintf(`[%s,"%s"]`, facts, topic))
 	}
 
-	roses := must(ann.CreateTaggedPost(s.Ctx, "", "Roses", "When do I prune them?", "garden")).ID
+	roses := must(ann.CreatePost(s.Ctx, "", "Roses", "When do I prune them?", client.WithTags("garden"))).ID
 	want("a new topic", roses, `"",true,["garden"]`, roses)
 	must(s.Operator.MovePostToCategory(s.Ctx, roses, help))
 	answer := s.Comment(bob, roses, "In March.")
@@ -107,10 +107,10 @@ func TestRulesKnowTheTopic(t *testing.T) {
 	must(ann.SetTags(s.Ctx, roses, "*", "secret"))
 	want("a held edit of the topic", roses, `"help",true,["secret"]`, roses)
 	want("a comment during that hold", s.Comment(ann, roses, "One more thing.").ID, `"help",true,["solved"]`, roses)
-	held := must(ann.CreateTaggedPost(s.Ctx, "", "Ferns", "Do they like shade?", "secret")).ID
+	held := must(ann.CreatePost(s.Ctx, "", "Ferns", "Do they like shade?", client.WithTags("secret"))).ID
 	want("a comment on a held topic", s.Comment(ann, held, "I mean deep shade.").ID, `"",true,[]`, held)
 
-	copied := must(bob.CreateTaggedPost(s.Ctx, "", "Pruning", "Which month is best?", "copy")).ID
+	copied := must(bob.CreatePost(s.Ctx, "", "Pruning", "Which month is best?", client.WithTags("copy"))).ID
 	own := s.Comment(bob, copied, "Anyone?")
 	must(s.Operator.MergeThread(s.Ctx, copied, roses))
 	want("a reply in a merged topic", s.Reply(ann, roses, own.ID, "See above.").ID, `"help",true,["solved"]`, roses)
@@ -151,7 +151,7 @@ func TestANegatedTopicConditionSparesExternalContent(t *testing.T) {
 	assert.Equal(t, "the starter's comment", s.Comment(ann, topic, "Anyone?").Status, domain.Approved)
 	assert.Equal(t, "another comment", s.Comment(s.Member("Bob"), topic, "Right here.").Status, domain.Rejected)
 
-	tried := must(s.Node.Services().RuleTester.TryComment(s.Ctx, nil, "Right here.", s.Now()))
+	tried := must(s.Node.Services().Previews.TryComment(s.Ctx, nil, "Right here.", s.Now()))
 	assert.Equal(t, "trying that comment", tried.Status, domain.Rejected)
 }
 

@@ -89,7 +89,7 @@ func TestModelReleasesOnlyWhatItHasChecked(t *testing.T) {
 	model.fake.Script(forbidWideImages)
 	ann := s.In("game", s.MemberOf("Ann", "member", "game"))
 	upload := must(ann.UploadImage(s.Ctx, phonePhoto(9, 480, 640).Data))
-	must(ann.CreatePostWithImages(s.Ctx, "", "Hello", uncertain, client.AttachmentRef{ID: upload.ID}))
+	must(ann.CreatePost(s.Ctx, "", "Hello", uncertain, client.WithImages(client.AttachmentRef{ID: upload.ID})))
 	d := model.awaitAnswer()
 	assert.Equal(t, "a newcomer's image: status", d.Status, domain.Held)
 	assert.Equal(t, "a newcomer's image: verdict", d.Model.Verdict, "clean")
