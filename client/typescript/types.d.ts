@@ -406,7 +406,7 @@ export interface components {
             url?: string;
             /** @description When the author's account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items. */
             createdAt?: string;
-            /** @description The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, is stored only as a keyed hash, and is ignored before cluster format 8. */
+            /** @description The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, and is stored only as a keyed hash. */
             ip?: string;
             /** @description The author's email address. */
             email?: string;
@@ -414,7 +414,7 @@ export interface components {
             linkKeys?: string[];
             /**
              * @description Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
-             *     that is at least 7 days old, and lockdowns and raid detection skip the author. Ignored before cluster format 8.
+             *     that is at least 7 days old, and lockdowns and raid detection skip the author.
              */
             established?: boolean;
             /** @description The author's roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles. */

@@ -23,7 +23,7 @@ func (a *app) clusterVerify() *cobra.Command {
 		Long: `Check that all replicas have the same data. For one shard at a time, every replica hashes its data at
 the same log index. Writes continue, and nothing is repaired.
 
-The command fails if a replica differs or cannot be hashed. It skips nodes whose release lacks this check.`,
+The command fails if a replica differs or cannot be hashed.`,
 	}
 	c.Flags().BoolVar(&asJSON, "json", false, "print JSON")
 	return withServer(c, func(c *cobra.Command, api *client.Client, _ []string) error {

@@ -6,7 +6,7 @@ paths:
       summary: Add a note about an author in a space
       description: |
         Moderators see the note on this space's tickets about the external author (`author`) or account (`user`).
-        An author can have 100 notes in each space. Requires cluster format 8.
+        An author can have 100 notes in each space.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -54,7 +54,7 @@ paths:
       summary: Add a note about an account
       description: |
         The server's moderators see the note on the account's page and tickets.
-        An author can have 100 notes in each space. Requires cluster format 8.
+        An author can have 100 notes in each space.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -106,7 +106,7 @@ paths:
       summary: Label an author in a space
       description: |
         Rules can test the label from the author's next item on, and moderators see it on tickets. If the author has the
-        label, its source and end are replaced. An author can have 32 labels in each space. Requires cluster format 9.
+        label, its source and end are replaced. An author can have 32 labels in each space.
       parameters:
         - {$ref: '#/components/parameters/SpaceSlug'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -178,7 +178,7 @@ paths:
       summary: Label an account in the default space
       description: |
         Rules can test the label from the author's next item on, and moderators see it on tickets. If the author has the
-        label, its source and end are replaced. An author can have 32 labels in each space. Requires cluster format 9.
+        label, its source and end are replaced. An author can have 32 labels in each space.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -243,7 +243,7 @@ paths:
       summary: List the authors who are linked to a ticket's author
       description: |
         Returns up to 20 authors who share a mailbox, a network or a link key, the banned ones first. A network with more
-        than 20 authors links none of them. Requires cluster format 8.
+        than 20 authors links none of them.
       parameters:
         - {$ref: '#/components/parameters/TicketId'}
         - {$ref: '#/components/parameters/AllowStale'}

@@ -15,7 +15,7 @@ paths:
         labels are stored with the backtest.
 
         With `space`, the backtest is of the space's own rule and covers only that space's content. A space can have two
-        backtests queued, and keeps its latest ten. Requires cluster format 6.
+        backtests queued, and keeps its latest ten.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}, {$ref: '#/components/parameters/InSpace'}]
       requestBody:
         required: true
@@ -186,7 +186,7 @@ components:
           oneOf: [{$ref: '#/components/schemas/RuleLimits'}, {type: 'null'}]
           description: |
             Replaces all of the rule's limits for this backtest. Defaults to the rule's limits. Values above the
-            server's limits are not accepted, and neither are limits in a space. Requires cluster format 11.
+            server's limits are not accepted, and neither are limits in a space.
     Label:
       type: object
       description: |

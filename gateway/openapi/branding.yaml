@@ -22,8 +22,7 @@ paths:
       tags: [Operation]
       summary: Update the branding
       description: |
-        Updates the appearance of a space or, without a space, of the site. `accent` requires cluster format 6, and the
-        other fields format 11.
+        Updates the appearance of a space or, without a space, of the site.
       parameters: [{$ref: '#/components/parameters/InSpace'}, {$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -52,8 +51,7 @@ paths:
         Replaces the logo of a space or, without a space, of the site. The body is a PNG or JPEG image of at most 1 MB
         and 4 megapixels. The format is detected from the content, and `image/png` and `image/jpeg` are also accepted as
         the media type. The server turns the image upright, trims its margins, scales it down and removes its metadata.
-        A white image on a transparent background gets a dark backing, unless it is for dark mode. Requires cluster
-        format 6.
+        A white image on a transparent background gets a dark backing, unless it is for dark mode.
       parameters:
         - $ref: '#/components/parameters/InSpace'
         - $ref: '#/components/parameters/LogoKind'
@@ -82,7 +80,7 @@ paths:
       operationId: deleteLogo
       tags: [Operation]
       summary: Remove the logo
-      description: Removes the logo of a space or, without a space, of the site. Requires cluster format 6.
+      description: Removes the logo of a space or, without a space, of the site.
       parameters:
         - $ref: '#/components/parameters/InSpace'
         - $ref: '#/components/parameters/LogoKind'
@@ -98,8 +96,7 @@ components:
       name: kind
       in: query
       description: |
-        The image: the logo, the logo for dark mode, or the tab icon. `dark` and `icon` require cluster format 11. Only
-        the site has an icon.
+        The image: the logo, the logo for dark mode, or the tab icon. Only the site has an icon.
       schema: {type: string, enum: [logo, dark, icon], default: logo}
   schemas:
     Branding:

@@ -27,7 +27,7 @@ paths:
       summary: Add a category
       description: |
         The server derives the slug from the name. If one of the last 100 deleted categories had this name, it is
-        restored with its topics. A forum can have 100 categories. Requires cluster format 9.
+        restored with its topics. A forum can have 100 categories.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody: &change
         required: true
@@ -130,5 +130,5 @@ components:
         description: {type: string, maxLength: 200}
         position: {type: integer, minimum: 1, description: The position in the list. A new category is last by default.}
         slug: {type: string, description: 'The slug that you propose for a new category, instead of one from its name. The server makes it valid and unique. It cannot be changed.'}
-        color: {type: string, description: 'A color as `#rrggbb`. By default, or if it is empty, the category gets a color that no other has. Requires cluster format 11.'}
-        staffThreads: {type: boolean, description: Whether only moderators and operators can put topics into the category. Requires cluster format 11.}
+        color: {type: string, description: 'A color as `#rrggbb`. By default, or if it is empty, the category gets a color that no other has.'}
+        staffThreads: {type: boolean, description: Whether only moderators and operators can put topics into the category.}

@@ -74,8 +74,7 @@ paths:
         progress with `GET /api/cluster`. A node holds at most one replica of a shard, so a cluster with fewer nodes
         adds the remaining replicas when more nodes join.
 
-        The current value is accepted, and changes nothing. The response is 409 for a lower value, and before the
-        cluster format is 11.
+        The current value is accepted, and changes nothing. The response is 409 for a lower value.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -349,7 +348,7 @@ components:
           minimum: 0
           description: |
             How many more nodes can fail right now before a shard loses its quorum. Omitted if the cluster leader is
-            unreachable or runs an older release.
+            unreachable.
         format: {type: integer, minimum: 1, maximum: 255, description: The storage and wire format that the cluster uses.}
         stoppedJobs:
           type: array

@@ -209,7 +209,7 @@ paths:
       tags: [Embedding]
       summary: Replace the embed settings
       description: |
-        Replaces the settings. Each origin may be any URL on the site. Requires cluster format 6.
+        Replaces the settings. Each origin may be any URL on the site.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
       requestBody:

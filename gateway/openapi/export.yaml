@@ -48,8 +48,7 @@ paths:
       tags: [Operation]
       summary: Import records of an export
       description: |
-        Stores records of an export. `ticketing import jsonl` uses this endpoint. You can repeat a request. Requires
-        cluster format 6, and format 7 for all that version 2 of the export adds.
+        Stores records of an export. `ticketing import jsonl` uses this endpoint. You can repeat a request.
 
         A record with an `origin` also updates what an earlier import has stored, unless that was changed on this
         server. A record without one never changes existing content.

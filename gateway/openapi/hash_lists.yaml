@@ -43,7 +43,7 @@ paths:
       summary: Create an image hash list or change its settings
       description: |
         A new list is empty. `If-Match` is required if the list exists. Only operators can create or change a restricted
-        list. The server and each space can have 100 lists. Requires cluster format 7.
+        list. The server and each space can have 100 lists.
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}

@@ -7,7 +7,7 @@ paths:
       description: |
         Lists the posts, comments and stored external content of a space that blocking an image can remove: its exact
         copies, and its near matches in any orientation. Content that is already rejected is left out. With `everywhere`,
-        all spaces are searched. Requires cluster format 7.
+        all spaces are searched.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
       requestBody:
@@ -34,7 +34,7 @@ paths:
         Adds an image's hashes to the space's list `blocked-images`, and removes its exact copies and the near matches
         in `near`, even if a moderator has approved them. This is a bulk action: undo it to restore the content and to
         unlist the hashes. With `everywhere`, the list is the server-wide `blocked-images-everywhere`, and the action
-        belongs to the default space. Requires cluster format 7.
+        belongs to the default space.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -111,7 +111,7 @@ components:
           type: boolean
           description: |
             Selects all spaces, including future ones. Requires a moderator of the whole server, for whom it is the
-            default in a request without `space`, and cluster format 8.
+            default in a request without `space`.
     ImageBlockPreview:
       type: object
       required: [copies, more, coverage]

@@ -40,7 +40,7 @@ paths:
       description: |
         Records an import so that it can be undone. Send its rows to `POST /api/import?import=ID`, and then finish it.
         If you have an unfinished import with the same name, format, source and space, that one is returned instead.
-        Returns 409 before cluster format 6, and while another import is being undone.
+        Returns 409 while another import is being undone.
       parameters:
         - {$ref: '#/components/parameters/ImportSpace'}
       requestBody:

@@ -232,7 +232,7 @@ components:
       type: object
       description: |
         The next setting that would hold fewer or more items. To use it, save its `share`, train, and activate the
-        result. It is absent if no such candidate could be activated, and before cluster format 9.
+        result. It is absent if no such candidate could be activated.
       required: [share, changed]
       properties:
         share: {type: number}

@@ -7,7 +7,7 @@ paths:
       description: |
         Anyone can send a notice, without an account. The response is the same whether or not the URLs lead to content.
         The sender gets a receipt and the decision by email. One network can send 10 notices an hour, or 60 with solved
-        challenges. Requires cluster format 8.
+        challenges.
       parameters:
         - {$ref: '#/components/parameters/IdempotencyKey'}
       requestBody:
@@ -48,7 +48,7 @@ paths:
       operationId: getTransparencyReport
       tags: [Tickets]
       summary: Get a transparency report
-      description: Returns exact totals for all spaces. They are not public. Requires cluster format 8.
+      description: Returns exact totals for all spaces. They are not public.
       parameters:
         - {name: from, in: query, description: The first month. Defaults to 11 months before `to`., schema: {$ref: '#/components/schemas/Month'}, example: 2026-01}
         - {name: to, in: query, description: The last month. Defaults to the current one., schema: {$ref: '#/components/schemas/Month'}, example: 2026-12}
@@ -218,7 +218,7 @@ components:
           description: |
             Counts by section and row. The sections are `notices`, `noticeCategories`, `secondReviews`, `reports`,
             `automated`, `human`, `sources`, `policyCategories`, `appeals`, `reversals` and `sanctions`.
-            `human.bulk` is a deprecated copy of `automated.bulk`.
+            `human.bulk` is a copy of `automated.bulk`.
           additionalProperties: {type: object, additionalProperties: {type: integer, minimum: 0}}
         handlingTimes:
           type: object

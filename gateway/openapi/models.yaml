@@ -6,7 +6,7 @@ paths:
       summary: List external models
       description: |
         Returns all endpoints by name, with their status. Content goes to the first enabled endpoint whose conditions
-        match. The list is not paginated. Requires cluster format 6.
+        match. The list is not paginated.
       parameters: [{$ref: '#/components/parameters/AllowStale'}]
       responses:
         '200':
@@ -222,30 +222,27 @@ components:
         dailyBudget: {type: integer, description: Calls per UTC day in the cluster. 10000 by default.}
         newcomers:
           type: boolean
-          description: Send the content of authors with fewer than three approved items. False by default. Requires cluster
-            format 7.
+          description: Send the content of authors with fewer than three approved items. False by default.
         sendImages:
           type: boolean
           description: Send stored images along with the text, in the `chat` and `moderations` formats. False by default.
-            Requires cluster format 7.
         withImages:
           type: boolean
           description: Send all content that has a stored image. It needs `sendImages`. False by default.
         keepRefused:
           type: boolean
-          description: Apply `onFailure` instead of `hold` to content that the endpoint refuses. False by default. Requires
-            cluster format 7.
+          description: Apply `onFailure` instead of `hold` to content that the endpoint refuses. False by default.
         maxTextBytes:
           type: integer
           description: The most text in one call, from 1000 to 1000000. A longer text is sent in parts. With 0, it is 6000 for
-            `chat`, 20000 for `perspective` and 100000 for `moderations`. Requires cluster format 7.
+            `chat`, 20000 for `perspective` and 100000 for `moderations`.
         maxTokens:
           type: integer
           description: The token limit of a chat model's answer and reasoning, up to 128000. With 0, it is 1024, or 4096 for a
-            server that requires `max_completion_tokens`. Requires cluster format 7.
+            server that requires `max_completion_tokens`.
         reasoningEffort:
           type: string
-          description: Sent to a chat model as `reasoning_effort`, unless it is empty. Requires cluster format 7.
+          description: Sent to a chat model as `reasoning_effort`, unless it is empty.
     ModelChange:
       description: |
         An endpoint to save, test or try. An omitted field keeps the value of the saved endpoint that `name` refers to.

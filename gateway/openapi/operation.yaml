@@ -44,8 +44,7 @@ paths:
         two of text, author and time.
 
         Content goes into the default space unless `space` names another one. Each space has its own keys. To be able
-        to undo the rows, record an import with `POST /api/imports` and pass its ID as `import`. Both parameters require
-        cluster format 6.
+        to undo the rows, record an import with `POST /api/imports` and pass its ID as `import`.
       parameters:
         - {$ref: '#/components/parameters/ImportSpace'}
         - {$ref: '#/components/parameters/ImportMapUrl'}
@@ -285,7 +284,7 @@ components:
         parentId: {$ref: '#/components/schemas/OptionalId'}
         text: {type: string, description: The comment's text. A comment without text is imported as deleted.}
         format: {type: string, enum: ['', text, html, markdown], description: 'The format of the text. `html` also applies to names and titles. HTML is converted to Markdown, or to plain text if it has no markup.'}
-        status: {type: string, enum: ['', approved, rejected, held, pending, deleted], description: The moderation status. A deleted comment leaves a placeholder for its replies. `held` and `pending` put the item in the review queue and require cluster format 6.}
+        status: {type: string, enum: ['', approved, rejected, held, pending, deleted], description: The moderation status. A deleted comment leaves a placeholder for its replies. `held` and `pending` put the item in the review queue.}
         locale: {type: string, maxLength: 35, description: 'For a post or comment, the author''s locale as a BCP 47 language tag.'}
         createdAt: {$ref: '#/components/schemas/Time', description: 'The creation time. For a comment, defaults to the creation time of its post.'}
         guest: {type: boolean, description: Marks a user whose name and email address were never verified. A guest is never matched to an existing account with a different name.}

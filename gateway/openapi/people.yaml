@@ -42,11 +42,10 @@ paths:
         Deletes the account of a member, a guest or an imported author, with the same effects as `DELETE /api/users/me`.
         Their content stays under the name "deleted user" unless you select it. For an account that is deleted
         already, the request deletes the selected content that remains. Accounts of staff and API keys are refused with 409.
-        Requires cluster format 9.
 
-        The request succeeds only when the content is deleted, and fails with 503 after a minute. From cluster format 11,
-        a background job continues after a timeout or a restart, and the user's `erasure` shows its progress. Repeat the
-        request to wait for it.
+        The request succeeds only when the content is deleted, and fails with 503 after a minute. A background job
+        continues after a timeout or a restart, and the user's `erasure` shows its progress. Repeat the request to wait
+        for it.
       requestBody:
         required: false
         content:

@@ -29,7 +29,7 @@ paths:
       summary: Use the server's policies
       description: |
         Returns a space to the server's policies and strike settings. The space's earlier versions stay readable.
-        Requires `space`, and cluster format 6.
+        Requires `space`.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -49,7 +49,7 @@ paths:
         Earlier decisions keep the version that they cited. `If-Match` takes the current version, such as `"2"`.
 
         The server and each space can have 20 policies, and save 2,000 versions. The site's `reasons` follow the
-        server's policies. Requires cluster format 6.
+        server's policies.
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/InSpace'}
@@ -78,7 +78,7 @@ paths:
       summary: Retire a policy
       description: |
         Takes a policy out of force. Its versions stay readable, and existing strikes keep their points. The last policy
-        cannot be retired. Requires cluster format 6.
+        cannot be retired.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -115,7 +115,7 @@ paths:
       summary: Change strike settings
       description: |
         Changes when strikes expire, whether rules' rejections count, and the thresholds. Fields that you leave out stay
-        as they are. A new threshold applies from an author's next strike. Requires cluster format 6.
+        as they are. A new threshold applies from an author's next strike.
       parameters:
         - {$ref: '#/components/parameters/InSpace'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -146,7 +146,7 @@ paths:
       summary: List strikes
       description: |
         Returns your own unexpired strikes, with one record for each space. With `author`, it returns that author's
-        strikes in the spaces that you moderate. Requires cluster format 6.
+        strikes in the spaces that you moderate.
       parameters:
         - name: author
           in: query

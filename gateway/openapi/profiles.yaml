@@ -37,7 +37,7 @@ paths:
       summary: Change your handle
       description: |
         A handle that looks like another user's counts as taken. You can change yours three times in 30 days, and the
-        old one stays reserved for you for 30 days. Requires cluster format 6.
+        old one stays reserved for you for 30 days.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -68,7 +68,7 @@ paths:
       description: |
         Sets the plain text on your profile. An empty bio removes it. The server's rules evaluate the text first. A bio
         that they reject is refused. A bio that they hold becomes `pendingBio` and gets a ticket, and your profile keeps
-        the previous one until a moderator approves it. Requires cluster format 7. Before format 8, a held bio is refused.
+        the previous one until a moderator approves it.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -128,7 +128,7 @@ paths:
       summary: Mute a user
       description: |
         Pages collapse the user's comments, and their replies and mentions no longer notify you. Moderation notices are
-        not affected. You can mute up to 200 users. Requires cluster format 6.
+        not affected. You can mute up to 200 users.
       parameters:
         - {$ref: '#/components/parameters/MutedUser'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -170,7 +170,7 @@ paths:
       operationId: addBookmark
       tags: [Account]
       summary: Bookmark a post or comment
-      description: You can have up to 500 bookmarks. Requires cluster format 8.
+      description: You can have up to 500 bookmarks.
       parameters:
         - {$ref: '#/components/parameters/BookmarkedItem'}
         - {$ref: '#/components/parameters/IdempotencyKey'}

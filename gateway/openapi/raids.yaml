@@ -205,7 +205,7 @@ components:
       description: The settings and fixed thresholds of raid detection.
       required: [enabled, trustedDomains, textAuthors, domainAuthors, windowMinutes, minLength, newcomerDays, establishedAfter]
       properties:
-        enabled: {type: boolean, description: False if an operator has turned it off or the cluster format is below 6.}
+        enabled: {type: boolean, description: False if an operator has turned it off.}
         trustedDomains: {type: array, items: {type: string}, description: Links to these domains are not counted.}
         textAuthors: {type: integer, description: How many newcomers must post near-duplicates of one text.}
         domainAuthors: {type: integer, description: How many newcomers must link to one domain to open a ticket.}

@@ -30,7 +30,7 @@ paths:
         `namedLists` with the current version of each list that the conditions use.
 
         `If-Match` is required once the rule has been saved. To promote a shadow, save its configuration without
-        `shadow`. The request fails with 409 while an operator runs a canary of this rule. Requires cluster format 6.
+        `shadow`. The request fails with 409 while an operator runs a canary of this rule.
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}
@@ -149,7 +149,7 @@ paths:
         generation. Earlier decisions are still replayed with the version that they used.
 
         `If-Match` is required if the list exists. A server-wide list can have 4 MiB, or 1 MiB while a space uses it. A
-        space's list can have 1 MiB. The server and each space can have 100 lists. Requires cluster format 6.
+        space's list can have 1 MiB. The server and each space can have 100 lists.
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}

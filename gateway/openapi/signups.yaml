@@ -42,7 +42,7 @@ paths:
       summary: Create an invitation
       description: |
         Returns a link with which people can sign up without approval. Closing sign-ups suspends the invitations that
-        exist, but not those that you create afterward. Requires cluster format 8.
+        exist, but not those that you create afterward.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         content:
@@ -94,7 +94,7 @@ components:
   schemas:
     SignUpMode:
       type: string
-      description: Who can create an account. Modes other than `open` require cluster format 8.
+      description: Who can create an account.
       enum: [open, approval, invitation, closed]
     Challenge:
       type: object

@@ -110,8 +110,8 @@ components:
     QueueSettings:
       type: object
       description: |
-        The settings of the review queue, which only moderators can read. An update keeps the omitted ones, applies to
-        open tickets too, and requires cluster format 6.
+        The settings of the review queue, which only moderators can read. An update keeps the omitted ones, and applies
+        to open tickets too.
       properties:
         urgentMinutes: {type: integer, minimum: 1, maximum: 43200, description: The time in which urgent tickets are due. Defaults to 60.}
         normalMinutes: {type: integer, minimum: 1, maximum: 43200, description: The time in which normal tickets are due. Defaults to 1440.}
@@ -130,7 +130,7 @@ components:
       description: The settings to update. Omitted fields are unchanged.
       properties:
         name: {type: string, maxLength: 60}
-        description: {type: string, maxLength: 200, description: Requires cluster format 6.}
+        description: {type: string, maxLength: 200}
         announcement: {$ref: '#/components/schemas/Announcement'}
         queue: {$ref: '#/components/schemas/QueueSettings'}
         rules: {type: string, maxLength: 40000}

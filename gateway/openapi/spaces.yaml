@@ -59,7 +59,7 @@ paths:
       description: |
         Permanently deletes a space. Only server-wide operators can do this, and only after the space has been exported
         with `GET /api/export`. Access ends immediately, and the data is erased in the background. The slug cannot be
-        reused until then. Requires cluster format 6.
+        reused until then.
 
         An export does not contain Moderation API items, tickets or rules. Only a backup keeps them.
       parameters:
@@ -306,14 +306,14 @@ components:
         handle: {type: string, maxLength: 100, description: 'The author''s unique user name, for rules to test. A leading `@` is removed.'}
         url: {type: string, maxLength: 2000, description: 'The author''s website. Rules read it as the last line of the text.'}
         createdAt: {type: string, format: date-time, description: 'When the author''s account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items.'}
-        ip: {type: string, description: 'The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, is stored only as a keyed hash, and is ignored before cluster format 8.'}
+        ip: {type: string, description: 'The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, and is stored only as a keyed hash.'}
         email: {type: string, description: The author's email address.}
         linkKeys: {type: array, maxItems: 4, items: {type: string, maxLength: 200}, description: 'Your own identifiers that authors can share, such as a device ID.'}
         established:
           type: boolean
           description: |
             Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
-            that is at least 7 days old, and lockdowns and raid detection skip the author. Ignored before cluster format 8.
+            that is at least 7 days old, and lockdowns and raid detection skip the author.
         roles: {type: array, items: {type: string}, description: 'The author''s roles. Rules recognize `moderator` and `operator`, and most rules exempt authors with these roles.'}
         attributes:
           type: object

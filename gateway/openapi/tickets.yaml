@@ -157,7 +157,7 @@ paths:
 
         Returns 409 if the ticket is already closed. You can undo your decision within 10 minutes with
         `POST /api/tickets/{id}/undo`. A rejected sign-up can be approved at any time, if `If-Match` has the ticket's
-        current version. That requires cluster format 9.
+        current version.
       parameters:
         - {$ref: '#/components/parameters/IfMatchOptional'}
         - {$ref: '#/components/parameters/IdempotencyKey'}

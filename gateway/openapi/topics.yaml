@@ -52,7 +52,7 @@ paths:
       operationId: markAllThreadsRead
       tags: [Reading]
       summary: Mark all threads as read
-      description: Marks everything that was published up to `upTo` as read, in all spaces. Requires cluster format 6.
+      description: Marks everything that was published up to `upTo` as read, in all spaces.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true
@@ -118,8 +118,7 @@ paths:
       description: |
         Marks everything that was published in the thread up to `upTo` as read. Use the `readUpTo` of the comment tree
         that you have shown. To mark only its page, use its `pageReadUpTo`, which stops before the first unread comment
-        on another page, and list the page's comments in `commentIds`. A read marker never moves backward. Requires
-        cluster format 6, and ignores `commentIds` before format 7.
+        on another page, and list the page's comments in `commentIds`. A read marker never moves backward.
       parameters: [{$ref: '#/components/parameters/IdempotencyKey'}]
       requestBody:
         required: true

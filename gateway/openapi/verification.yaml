@@ -78,4 +78,3 @@ components:
         bytes: {type: integer, description: How much data has been hashed so far.}
         hash: {type: string, description: 'The SHA-256 hash in hexadecimal, once it is complete.'}
         error: {type: string, description: Why the replica could not be hashed.}
-        skipped: {type: boolean, description: The node runs a release that cannot hash its replicas.}

@@ -127,7 +127,7 @@ class ItemAuthor(TypedDict):
     createdAt: NotRequired[str]
     """When the author's account was created. If omitted, the account does not count as new, but the spam rule still goes by its approved items."""
     ip: NotRequired[str]
-    """The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, is stored only as a keyed hash, and is ignored before cluster format 8."""
+    """The IP address from which the author wrote. Like `email` and `linkKeys`, it links the author to others, and is stored only as a keyed hash."""
     email: NotRequired[str]
     """The author's email address."""
     linkKeys: NotRequired[list[LinkKey]]
@@ -135,7 +135,7 @@ class ItemAuthor(TypedDict):
     established: NotRequired[bool]
     """
     Set this for a known member of your site. For this item, rules see at least 10 approved items and an account
-    that is at least 7 days old, and lockdowns and raid detection skip the author. Ignored before cluster format 8.
+    that is at least 7 days old, and lockdowns and raid detection skip the author.
 
     """
     roles: NotRequired[list[str]]

@@ -17,7 +17,7 @@ function explainPart(part: i32, text: string): i32 {
   return abi.host_explain(part, address(bytes), bytes.byteLength);
 }
 
-/** Other rules' results, explanations and rule sets. These functions require cluster format 6. */
+/** Other rules' results, explanations and rule sets. */
 export namespace moderation {
   /**
    * Returns the score that another rule gave to a label, or to the item if label is empty. An empty rule means the

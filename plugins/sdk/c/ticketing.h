@@ -19,17 +19,17 @@
 enum {
 	TK_KIND = 1, TK_ID, TK_POST, TK_PARENT, TK_TITLE, TK_TEXT, TK_AUTHOR, TK_AUTHOR_AGE, TK_APPROVED, TK_REJECTED, TK_HELD,
 	TK_REPORTS, TK_LOCALE, TK_REVISION, TK_AUTHOR_NAME,
-	/* From cluster format 6 on. TK_LANGUAGE and TK_ATTRIBUTES are never in the frame: read them with tk_field. */
+	/* TK_LANGUAGE and TK_ATTRIBUTES are never in the frame: read them with tk_field. */
 	TK_ACCOUNT_AGE, TK_LENGTH, TK_EMAIL_VERIFIED, TK_EMAIL_DOMAIN, TK_ITEM_REPORTS, TK_SIMILAR_AUTHORS, TK_DOMAIN_AUTHORS,
 	TK_LANGUAGE, TK_ATTRIBUTES,
-	/* From cluster format 7 on. */
+	/* The author's handle and ID, and the item's images. */
 	TK_AUTHOR_HANDLE, TK_AUTHOR_ID,
 	TK_IMAGES, /* never in the frame: read this JSON array with tk_field, and walk it with tk_json_next */
-	/* From cluster format 8 on. */
+	/* The text's embedding. */
 	TK_EMBEDDING /* never in the frame */
 };
 
-/* These require cluster format 9, or 10 from TK_CATEGORY on. They are never in the frame: read them with tk_field.
+/* These fields are never in the frame: read them with tk_field.
  * Lists and objects are JSON. */
 enum {
 	// Begin of the fields that `go test ./plugins/sdk -update` generates.
@@ -102,7 +102,7 @@ TK_IMPORT("kv_get") int32_t tk_kv_get(const void *key, int32_t key_len, void *pt
 TK_IMPORT("kv_put") int32_t tk_kv_put(const void *key, int32_t key_len, const void *val, int32_t val_len, int32_t ttl_s);
 TK_IMPORT("rand") int64_t tk_rand(void);
 
-/* From cluster format 6 on. */
+/* Other rules' results, explanations and rule sets. */
 TK_IMPORT("outcome") int32_t tk_outcome(const char *rule, int32_t rule_len, const char *label, int32_t label_len);
 TK_IMPORT("explain") int32_t tk_explain(int32_t part, const char *ptr, int32_t len);
 TK_IMPORT("review") int32_t tk_review(void);

@@ -45,8 +45,6 @@ declare module "ticketing" {
 		/** The author's locale, such as "pt-BR". */
 		readonly locale: string
 
-		// The following fields require cluster format 6.
-
 		/** Like authorAge, but undefined if the age is unknown. */
 		readonly accountAge: number | undefined
 		/** The number of characters in the text. */
@@ -66,8 +64,6 @@ declare module "ticketing" {
 		/** The author's attributes from the Moderation API. */
 		readonly attributes: Readonly<Record<string, string>>
 
-		// The following fields require cluster format 7.
-
 		/** The author's handle, without the "@". Empty if it is unknown. */
 		readonly authorHandle: string
 		/** The account's ID, or the `author.id` of a Moderation API call. */
@@ -75,8 +71,7 @@ declare module "ticketing" {
 		/** The item's images, of which there are up to 4. */
 		readonly images: readonly Image[]
 
-		// The following fields require cluster format 9, or 10 from category on. One that the item does not have is
-		// undefined.
+		// Each of the following fields is undefined if the item does not have it.
 		// Begin of the fields that `go test ./plugins/sdk -update` generates.
 
 		/**
@@ -278,8 +273,6 @@ declare module "ticketing" {
 	/** Returns 64 random bits. Like Math.random, it returns the same sequence for the same revision of an item. */
 	export function randomBits(): bigint
 
-	// The following functions require cluster format 6.
-
 	/** Returns the score from 0 to 10000 that another rule gave to the item or to a label, if it gave one. */
 	export function scoreOf(rule: string, label?: string): number | undefined
 	/** Tells moderators why the rule acted. Explanations outlive the content, so do not quote it. */
@@ -292,8 +285,6 @@ declare module "ticketing" {
 	export function ruleCondition(search: number): string | null | undefined
 	/** Returns a text of config.rules by its number. */
 	export function ruleText(text: number): string
-
-	// The following functions require cluster format 9.
 
 	/** Sends the author a message of up to 1 KiB, once, if the item is published. The verdict's detail replaces it. */
 	export function tellAuthor(message: string): void

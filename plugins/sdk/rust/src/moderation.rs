@@ -1,4 +1,4 @@
-//! Other rules' results, explanations and rule sets. These functions require cluster format 6.
+//! Other rules' results, explanations and rule sets.
 
 use crate::{abi, ffi, ErrorCode};
 #[cfg(feature = "alloc")]
