@@ -26,9 +26,4 @@
 //  5. [ticketing/actors/query] adds the comment to the read model, from which pages are served.
 //
 // [ticketing/node] connects these parts. docs/internals/architecture.md describes the design and its invariants.
-//
-// # Names in this package
-//
-// The names below forward to package domain, so that code written against releases c03cc67 and 916abab keeps compiling.
-// New code should import [ticketing/domain].
 package ticketing

@@ -19,7 +19,7 @@ type ExportOptions struct {
 	Space string
 	// OmitEmails leaves out email addresses. Only server operators get them otherwise.
 	OmitEmails bool
-	// Version is that of the format. 0 means [api.ExportVersion]. A server of an earlier release may write a lower one.
+	// Version is that of the format. 0 means [api.ExportVersion].
 	Version int
 }
 

@@ -40,8 +40,7 @@ func (w *recentWrites) record(response http.Header, now time.Time) {
 	w.positions = w.positions[max(0, len(w.positions)-domain.MaxPositions):]
 }
 
-// send adds the positions to a request. Each gets its own header line, newest first, because servers of earlier
-// releases read the first line and refuse a list.
+// send adds the positions to a request. Each gets its own header line, newest first.
 func (w *recentWrites) send(request http.Header, now time.Time) {
 	w.mu.Lock()
 	defer w.mu.Unlock()

@@ -77,9 +77,8 @@ type NodeReport struct {
 	DamagedFiles string `cbor:"27,keyasint,omitempty" json:"-"`
 	// PurgeError is the latest error of a purge of deleted data that keeps failing.
 	PurgeError string `cbor:"28,keyasint,omitempty" json:"-"`
-	// Links is empty on a standalone node, and in the reports of older releases.
-	Links LinkReport `cbor:"29,keyasint,omitzero" json:"-"`
-	// Settings, Disk and Replication are empty in the reports of older releases.
+	// Links is empty on a standalone node.
+	Links    LinkReport     `cbor:"29,keyasint,omitzero" json:"-"`
 	Settings SettingsReport `cbor:"30,keyasint,omitzero" json:"-"`
 	Disk     DiskReport     `cbor:"31,keyasint,omitzero" json:"-"`
 	// Replication is the node's setting cluster.replication.
@@ -116,7 +115,7 @@ type ClusterStatus struct {
 	// StoppedJobs are added by the node that answers. Each also has a fault.
 	StoppedJobs []StoppedJob `cbor:"-" json:"stoppedJobs,omitempty"`
 	// FailuresTolerated is the number of further nodes that can fail now, whichever they are, before a shard loses its
-	// quorum. It is nil in a node's local view, and if the control leader runs an older release.
+	// quorum. It is nil in a node's local view.
 	FailuresTolerated *int `cbor:"11,keyasint,omitempty" json:"failuresTolerated,omitempty"`
 	// Warnings describes the problems of the configuration. They are separate from Faults, because clients wait for the
 	// faults to end, for example in a rolling restart.

@@ -91,7 +91,7 @@ type RuleTrip struct {
 	Digest Digest `cbor:"2,keyasint" json:"digest"`
 	Cause  string `cbor:"3,keyasint" json:"cause"`
 	Role   string `cbor:"4,keyasint" json:"role"`
-	// Config is the digest of the configuration. Older releases send zero, which matches any configuration.
+	// Config is the digest of the configuration. Zero matches any configuration.
 	Config Digest `cbor:"5,keyasint,omitzero" json:"config,omitzero"`
 }
 

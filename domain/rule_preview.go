@@ -114,8 +114,7 @@ type RulePreviewService interface {
 
 	// TryComment returns the decision about a new member's comment. space is nil for the main forum. It returns Limited
 	// if too many previews are waiting. It has no side effects, and the caller checks permissions.
-	TryComment(ctx context.Context, space *Space, text string, at time.Time) (*Decision, error)
-	// TryDraft is TryComment with unsaved configurations of the conditions rule, by the space that owns them.
-	TryDraft(ctx context.Context, space *Space, conditions map[string][]byte, text string,
+	// conditions has unsaved configurations of the conditions rule, by the space that owns them.
+	TryComment(ctx context.Context, space *Space, conditions map[string][]byte, text string,
 		at time.Time) (*Decision, error)
 }

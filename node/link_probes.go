@@ -28,7 +28,7 @@ const (
 )
 
 // helloPurpose identifies the peer streams that test membership and links. The result is whether the peer accepts the
-// stream, or why it refuses. It then sends its [domain.LinkReport], unless it runs an older release.
+// stream, or why it refuses. It then sends its [domain.LinkReport].
 const helloPurpose = "hello"
 
 // paddedPing is the request of a probe. The recipient ignores the padding.

@@ -218,7 +218,7 @@ type groupChange struct {
 	Node    string         `cbor:"5,keyasint"`
 }
 
-// groupChanged is the group's state after a groupChange. Older releases leave it empty.
+// groupChanged is the group's state after a groupChange.
 type groupChanged struct {
 	Group domain.GroupReport `cbor:"1,keyasint"`
 }

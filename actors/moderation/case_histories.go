@@ -95,8 +95,7 @@ type Review struct {
 type reviewQuery struct {
 	Range logQuery  `cbor:"1,keyasint"`
 	Since time.Time `cbor:"2,keyasint,omitzero"`
-	// Overturned asks for the overturned decisions of one bucket, with only Review.First. Earlier releases ignore it,
-	// and return all reviews.
+	// Overturned asks for the overturned decisions of one bucket, with only Review.First.
 	Overturned bool `cbor:"1100,keyasint,omitempty"`
 }
 

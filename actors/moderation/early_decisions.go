@@ -14,8 +14,8 @@ const tableEarly = 'A'
 
 func earlyKey(author domain.ID) shard.Key { return shard.KeyAt(tableEarly, author.Slot()) }
 
-// markEarly raises the slot's marker for a moderator's decision that precedes the automatic one. Older releases ignore
-// the marker, and it holds no personal data.
+// markEarly raises the slot's marker for a moderator's decision that precedes the automatic one. The marker holds
+// no personal data.
 func markEarly(tx *shard.Tx, d *domain.Decision) {
 	if d.Kind == domain.KindComment && !markedEarly(tx, d.Author, d.Subject) &&
 		!tx.Has(decisionKey(d.Author, d.Subject, 1, 0)) {

@@ -1,7 +1,6 @@
 package moderation
 
 import (
-	"cmp"
 	"context"
 	"encoding/binary"
 	"time"
@@ -21,14 +20,13 @@ var errNoItem = domain.Errorf(domain.NotFound,
 	`Item not found. Only items that were sent with "keep": true or with a report are stored.`)
 
 type externalItemQuery struct {
-	IDs domain.OutsideText `cbor:"1,keyasint"`
-	Rev *uint32            `cbor:"2,keyasint,omitempty"`
-	// Author is zero in the queries of earlier releases, whose IDs always have a Writer.
-	Author domain.ID `cbor:"3,keyasint,omitzero"`
+	IDs    domain.OutsideText `cbor:"1,keyasint"`
+	Rev    *uint32            `cbor:"2,keyasint,omitempty"`
+	Author domain.ID          `cbor:"3,keyasint,omitzero"`
 }
 
 func externalItem(v *shard.View, q *externalItemQuery) (domain.ExternalItem, error) {
-	author := cmp.Or(q.Author, q.IDs.Author().ID)
+	author := q.Author
 	item := q.IDs.ItemIDOf(author)
 	subject := storedSubject(v, author, item)
 	rev := newestRevision(v, author, subject)

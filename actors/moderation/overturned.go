@@ -103,21 +103,18 @@ func (c Client) FindOverturned(ctx context.Context, space string,
 			Range:      logQuery{First: bucket, End: bucket + shard.BucketSlots, Before: idAfter(time.Time{}), Space: space},
 			Overturned: true,
 		}
-		for !q.Range.Before.IsZero() {
-			page, err := queryConcurrently[reviewPage](ctx, c, bucket, opReviews, new(q))
-			if err == nil {
-				err = pause()
-			}
-			if err != nil {
-				return nil, among, domain.Wrap("moderation.FindOverturned", err)
-			}
-
-			for _, review := range page.Reviews {
-				first = append(first, review.First)
-			}
-			among.add(page.Decisions)
-			q.Range.Before = page.Next
+		page, err := queryConcurrently[reviewPage](ctx, c, bucket, opReviews, &q)
+		if err == nil {
+			err = pause()
 		}
+		if err != nil {
+			return nil, among, domain.Wrap("moderation.FindOverturned", err)
+		}
+
+		for _, review := range page.Reviews {
+			first = append(first, review.First)
+		}
+		among.add(page.Decisions)
 	}
 
 	slices.SortFunc(first, newestFirst)

@@ -73,7 +73,7 @@ type Sample struct {
 type excerptsQuery struct {
 	Excerpts []excerpt `cbor:"1,keyasint"`
 	Bytes    int       `cbor:"2,keyasint"`
-	// Space, if set, makes content that has moved to another space count as deleted. Earlier releases ignore it.
+	// Space, if set, makes content that has moved to another space count as deleted.
 	Space string `cbor:"3,keyasint,omitempty"`
 }
 

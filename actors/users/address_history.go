@@ -34,7 +34,7 @@ func (h addressHash) slot() domain.Slot {
 	return domain.Slot(binary.BigEndian.Uint16(h) % domain.Slots)
 }
 
-// previousOwners reads the history of an address. The hash is empty in commands from older releases.
+// previousOwners reads the history of an address. An empty hash has none.
 func previousOwners(tx *shard.Tx, h addressHash) (owners []domain.ID) {
 	if len(h) == sha256.Size {
 		tx.Get(shard.KeyAt(tableHistory, h.slot(), h), &owners)

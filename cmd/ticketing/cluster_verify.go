@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -57,9 +56,6 @@ func (a *app) verifyShards(ctx context.Context, api *client.Client) ([]domain.Sh
 	for i, g := range status.Groups {
 		label := fmt.Sprintf("[%d/%d] %s/%d", i+1, len(status.Groups), g.Service, g.Shard)
 		v, err := a.verifyShard(ctx, api, domain.VerifyShard{Service: g.Service, Shard: g.Shard}, label)
-		if e, ok := errors.AsType[*client.Error](err); ok && e.Status == http.StatusNotFound {
-			return nil, errors.New("this node's release cannot compare replicas; pass the --url of an upgraded node")
-		}
 		if err != nil {
 			return nil, err
 		}

@@ -6,13 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"net/http"
 	"os"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	"ticketing/client"
 	"ticketing/cmd/ticketing/display"
 	"ticketing/cmd/ticketing/setup"
 	"ticketing/config"
@@ -128,11 +126,7 @@ func (o *statusOptions) fetchRemote(ctx context.Context) (domain.HealthReport, e
 	}
 
 	o.server = o.shownURL()
-	report, err := api.Status(ctx)
-	if refused, ok := errors.AsType[*client.Error](err); ok && refused.Status == http.StatusNotFound {
-		err = fmt.Errorf("%s has no health checks; upgrade it, or use ticketing cluster status", o.server)
-	}
-	return report, err
+	return api.Status(ctx)
 }
 
 // printHealth prints a line for each check, and below it the details and the remedy.

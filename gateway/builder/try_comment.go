@@ -48,7 +48,7 @@ func (g *Handlers) tryComment(c *edge.Call, s *site) (*tryView, error) {
 	unsaved, err := g.unsavedConfigs(c, s)
 	if err == nil {
 		v.Unsaved = len(unsaved) > 0
-		v.Decision, err = g.Services.Previews.TryDraft(c.Context(), s.space, unsaved, text, c.At)
+		v.Decision, err = g.Services.Previews.TryComment(c.Context(), s.space, unsaved, text, c.At)
 	}
 	if domain.KindOf(err) == domain.Conflict { // saving is refused too, and the page must still show the form
 		err = domain.Errorf(domain.Invalid, "%s", edge.Sentence(err))

@@ -129,7 +129,7 @@ func (i *issuer) accountKey() (crypto.Signer, error) {
 }
 
 // directoryLabel starts the first line of a certificate's file, which names the CA that issued it. PEM parsers skip the
-// line, so earlier releases can read the file.
+// line.
 const directoryLabel = "ACME directory: "
 
 // stored loads the stored certificate for s. It returns nil if that is missing or unreadable, which leads to a new

@@ -40,7 +40,7 @@ func (r *Route) Reads() bool { return r.Method == "GET" || r.ReadModel || r.Clas
 // awaitPosition delays a request until this node shows the writes in its Position header or cookie. After a timeout,
 // the request is served anyway, and a read is marked as stale.
 func (c *Call) awaitPosition() error {
-	// Each header line is a list. Clients send several, because earlier releases accept only one position in each.
+	// A request may have several header lines, each with a list.
 	value := bytes.Join(c.Request.Header.PeekAll("Position"), []byte{headerSeparator})
 	if !c.Route.Page {
 		err := c.await(value, headerSeparator)

@@ -9,8 +9,8 @@ import (
 	"ticketing/domain"
 )
 
-// scopedAudience is the audience of a restricted session's access tokens. Older releases, and services that verify
-// our tokens with the published keys, do not know about restrictions, and so must refuse these tokens.
+// scopedAudience is the audience of a restricted session's access tokens. Services that verify our tokens with the
+// published keys do not know about restrictions, and so must refuse these tokens.
 const scopedAudience = "ticketing/space"
 
 // WidgetAccess says which restricted access tokens can use a route.

@@ -57,7 +57,7 @@ func parseMailboxToken(secret []byte, token string) (s mailboxSubscription, ok b
 	return mailboxSubscription{request: parts[0] == "request", space: parts[1], address: parts[2]}, true
 }
 
-// guestUnsubscribePath returns the link for an email to a guest. Older nodes can read only a link that names the guest.
+// guestUnsubscribePath returns the link for an email to a guest.
 func (g *Handlers) guestUnsubscribePath(s mailboxSubscription) string {
 	return "/unsubscribe?token=" + s.token(g.Keys.Secret())
 }

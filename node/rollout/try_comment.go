@@ -14,15 +14,8 @@ import (
 	"ticketing/plugins/memstate"
 )
 
-// TryComment returns what the rules of a space would decide about a new member's comment. space is nil for the main
-// forum. It stores, counts and logs nothing.
-func (p *Previews) TryComment(ctx context.Context, space *domain.Space, text string,
-	at time.Time) (*domain.Decision, error) {
-	return p.TryDraft(ctx, space, nil, text, at)
-}
-
-// TryDraft is TryComment with unsaved configurations of the conditions rule, by the space that owns them.
-func (p *Previews) TryDraft(ctx context.Context, space *domain.Space, conditions map[string][]byte, text string,
+// TryComment implements the method of domain.RulePreviewService.
+func (p *Previews) TryComment(ctx context.Context, space *domain.Space, conditions map[string][]byte, text string,
 	at time.Time) (d *domain.Decision, _ error) {
 	if space == nil {
 		space = &domain.Space{Slug: domain.FirstSpace}

@@ -55,7 +55,7 @@ func (p *Plan) activate(name string, s settings) (_ func(context.Context) error,
 	}
 
 	draft := domain.DraftRule{Name: name, OnFailure: s.OnFailure, Scope: s.Scope, Limits: s.Limits, Signed: s.Signed}
-	if s.BeforeSending != current.BeforeSending { // servers of earlier releases refuse the field
+	if s.BeforeSending != current.BeforeSending {
 		draft.BeforeSending = &s.BeforeSending
 	}
 	if s.Version == builtIn && s.Limits == (domain.RuleLimits{}) && p.server.Space == domain.FirstSpace {

@@ -21,8 +21,7 @@ type Meta struct {
 	Time  int64  // the latest entry time, in Unix milliseconds; never decreases
 	Epoch uint64 // epoch of the event log; a restore from a backup starts a new one
 	// Behind is how far the last entry's time is before Time, and SetBackAt is the time of the entry with which the clock
-	// last went back. Both are in milliseconds, and 0 once the clock has caught up. Older releases ignore and drop them,
-	// after which the next leader notices the step again.
+	// last went back. Both are in milliseconds, and 0 once the clock has caught up.
 	Behind, SetBackAt int64
 	// Freeze is stored under a separate key, and loaded with the other fields.
 	Freeze Freeze

@@ -36,7 +36,7 @@ var listChecks = testSet{
 	"plugins/abi":               {"TestFrameGolden"},
 	"plugins/sdk":               {"TestSDKsCallEveryHostFunction"},
 	"runtime/pairs":             {"TestGolden"},
-	"test/compat":               {"TestAPIStays", "TestSettingsStay"},
+	"test/compat":               {"TestAPIStays", "TestEachBreakHasAnUpgradeStep", "TestSettingsStay"},
 	"test/compat/protocol":      {"TestProtocolNumbersStay"},
 	"test/contract":             {"TestTourLacksNoPage"},
 	"test/model":                {"TestEveryStringIsDeclared", "TestEveryWriteHasAnActionOrAReason"},

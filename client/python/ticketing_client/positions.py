@@ -26,7 +26,7 @@ class RecentWrites:
                 self._logs[log] = max(old, new) if old[2] > now else new
 
     def headers(self) -> list[tuple[str, str]]:
-        """Return one header for each position, newest first, because earlier releases refuse a list."""
+        """Return one header for each position, newest first."""
         now = time.monotonic()
         with self._lock:
             newest = list(reversed(self._logs.items()))[:MAX_POSITIONS]

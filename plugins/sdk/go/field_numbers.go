@@ -2,7 +2,7 @@
 
 package rule
 
-// They are never in the frame. Read them with ReadText, ReadBool or ReadJSON.
+// These fields are never in the frame. Read them with ReadText, ReadBool or ReadJSON.
 const (
 	// The body as it was typed, with its Markdown or HTML and its quotes.
 	Source Field = 32

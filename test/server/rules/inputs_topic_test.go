@@ -151,7 +151,7 @@ func TestANegatedTopicConditionSparesExternalContent(t *testing.T) {
 	assert.Equal(t, "the starter's comment", s.Comment(ann, topic, "Anyone?").Status, domain.Approved)
 	assert.Equal(t, "another comment", s.Comment(s.Member("Bob"), topic, "Right here.").Status, domain.Rejected)
 
-	tried := must(s.Node.Services().Previews.TryComment(s.Ctx, nil, "Right here.", s.Now()))
+	tried := must(s.Node.Services().Previews.TryComment(s.Ctx, nil, nil, "Right here.", s.Now()))
 	assert.Equal(t, "trying that comment", tried.Status, domain.Rejected)
 }
 
