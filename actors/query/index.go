@@ -54,8 +54,12 @@ type posting struct {
 	next uint32 // one more than the last of docs, which is rarely in the CPU's cache
 }
 
-func newMemIndex(v words.Version) *memIndex {
-	return &memIndex{words: make(map[string]*posting, 1024), byPrefix: map[string][]string{}, terms: words.NewTerms(v)}
+func newMemIndex() *memIndex {
+	return &memIndex{
+		words:    make(map[string]*posting, 1024),
+		byPrefix: map[string][]string{},
+		terms:    words.NewTerms(termsVersion),
+	}
 }
 
 // add indexes a document by its author and its texts.

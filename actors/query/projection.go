@@ -187,7 +187,7 @@ func Open(db *pebble.DB, options ...Option) (*Projection, error) {
 	p.db = database{db, p.limits.counter}
 	p.createCaches()
 	p.change = newChange(p)
-	p.index = newMemIndex(termsVersion)
+	p.index = newMemIndex()
 	p.mergedPostDeleted = make(chan struct{}, 1)
 	p.orphaned = make(chan struct{}, 1)
 	p.accountDeleted = make(chan struct{}, 1)

@@ -124,7 +124,7 @@ func (p *Projection) maybeFlushIndex() error {
 
 	p.mu.Lock()
 	p.flushing = p.index
-	p.index = newMemIndex(termsVersion)
+	p.index = newMemIndex()
 	p.mu.Unlock()
 	p.flushDone = make(chan struct{})
 	go func(logged uint64, done chan struct{}) {

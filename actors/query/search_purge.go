@@ -102,7 +102,7 @@ func (p *Projection) purgeMemIndex() error {
 
 // purgeSegment rewrites a segment if it has terms of deleted items. Its Bloom filter in memory stays valid.
 func (p *Projection) purgeSegment(s segment) error {
-	index := newMemIndex(termsVersion)
+	index := newMemIndex()
 	err := p.scan(segmentKey(kindDocument, s.id), func(_, chunk []byte) error {
 		for ; len(chunk) >= documentLen; chunk = chunk[documentLen:] {
 			index.docs = append(index.docs, readDocument(chunk))

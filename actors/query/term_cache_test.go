@@ -13,7 +13,7 @@ import (
 // There are more terms than entries, and some differ only beyond the length that an entry holds.
 func TestTermCacheKeepsTermsApart(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	index := newMemIndex(words.Newest)
+	index := newMemIndex()
 	want := map[string][]uint32{}
 	for n := range uint32(30_000) {
 		term := strings.Repeat("a", 1+random.IntN(30)) + strconv.Itoa(random.IntN(300))
