@@ -18,11 +18,3 @@ func TestCategoriesWithoutColorsGetDifferentOnes(t *testing.T) {
 		t.Error("the stored list was modified")
 	}
 }
-
-func TestCategoryOptionsNeedFormat11(t *testing.T) {
-	for _, change := range []CategoryChange{{Color: new("#123456")}, {StaffThreads: new(true)}} {
-		if got := (&ChangeSite{Category: &change}).Format(); got != Format11 {
-			t.Errorf("%+v needs format %d", change, got)
-		}
-	}
-}

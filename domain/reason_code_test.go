@@ -17,16 +17,15 @@ func TestReleasedReasonsAreFrozen(t *testing.T) {
 
 func TestRewordingKeepsTheCode(t *testing.T) {
 	for code := ReasonUndecided; int(code) < len(reasonCodes); code++ {
-		var before, after Decision
-		before.Status, after.Status = Held, Held
-		before.SetReason(code, "Reworded.")
-		released := reasonCodes[code].released // empty for the codes of features that need format 8
-		if released != "" && (before.ReasonCode() != code || before.StoredCode != 0 || before.Reason != released) {
-			t.Errorf("%v in format 7: %v %q, stored as %d", code, before.ReasonCode(), before.Reason, before.StoredCode)
+		before := Decision{Status: Held, Reason: reasonCodes[code].released} // empty for codes from format 8 on
+		if before.Reason != "" && before.ReasonCode() != code {
+			t.Errorf("%v in a record without a code: %v", code, before.ReasonCode())
 		}
+
+		after := Decision{Status: Held}
 		after.SetReason(code, "Reworded.")
 		if after.ReasonCode() != code || after.Reason != "Reworded." || ParseReasonCode(code.String()) != code {
-			t.Errorf("%v in format 8: %v %q", code, after.ReasonCode(), after.Reason)
+			t.Errorf("%v, reworded: %v %q", code, after.ReasonCode(), after.Reason)
 		}
 		if after.RemoveReasons(); after.ReasonCode() != ReasonNone {
 			t.Errorf("%v outlives the erasure", code)
@@ -70,17 +69,16 @@ func TestCodesOfOldRecords(t *testing.T) {
 
 func TestContentHasTheCodeOfItsDecision(t *testing.T) {
 	for _, tc := range []struct {
-		format      int
 		code        ReasonCode
 		text        string
 		denied, ban bool
 	}{
-		{Format7, ReasonAppealDenied, DeniedAppealReason("No ads", ""), true, false},
-		{Format7, ReasonBanRemoval, "Spam.", false, true},
-		{Format8, ReasonAppealDenied, "Reworded.", true, false},
-		{Format8, ReasonBanRemoval, "Spam.", false, true},
-		{Format8, ReasonOther, AppealDenied, false, false},
-		{Format8, ReasonOther, "Spam.", false, false},
+		{ReasonNone, "No ads. Your appeal was denied.", true, false}, // records from before format 8 have no code
+		{ReasonNone, "Spam.", false, true},
+		{ReasonAppealDenied, "Reworded.", true, false},
+		{ReasonBanRemoval, "Spam.", false, true},
+		{ReasonOther, AppealDenied, false, false},
+		{ReasonOther, "Spam.", false, false},
 	} {
 		d, c := Decision{Status: Rejected}, Content{Rev: 1}
 		d.SetReason(tc.code, tc.text)

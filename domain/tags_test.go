@@ -33,7 +33,7 @@ func TestParseTags(t *testing.T) {
 			t.Errorf("%q: got %q, %v; want %q", tc.in, got, err, tc.want)
 		}
 	}
-	if Tags("help").Check() == nil || Tags("Help").Check() == nil || Tags("a.b").Check() == nil {
+	if Tags("Help").Check() == nil {
 		t.Error("Check accepts tags that cannot be stored")
 	}
 	if err := Tags("οδοσ οδος straße strasse red-#blue").Check(); err != nil {

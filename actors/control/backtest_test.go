@@ -8,7 +8,6 @@ import (
 
 	"ticketing/actors/control"
 	"ticketing/domain"
-	"ticketing/runtime/shard"
 	"ticketing/test/testutil/racerun"
 )
 
@@ -197,7 +196,7 @@ func TestBacktestsAreBounded(t *testing.T) {
 	}
 }
 
-func TestBacktestLimitsNeedFormat11AndTheWholeServer(t *testing.T) {
+func TestBacktestLimitsNeedTheWholeServer(t *testing.T) {
 	e := newEditing(t, control.Policy{})
 	cmd := domain.StartBacktest{By: operator, Rule: domain.ConditionsRule, Digest: e.builtin,
 		Limits: &domain.RuleLimits{Fuel: 1_000}}
@@ -206,11 +205,6 @@ func TestBacktestLimitsNeedFormat11AndTheWholeServer(t *testing.T) {
 	if stored, err := e.Backtest(t.Context(), b.ID); err != nil || !reflect.DeepEqual(stored.Limits, cmd.Limits) {
 		t.Errorf("stored limits %+v, %v", stored.Limits, err)
 	}
-
-	older, _ := openSpec(t, func() shard.Spec { return control.New(control.Policy{}) },
-		func() int { return domain.Format10 })
-	_, err = older.StartBacktest(t.Context(), cmd)
-	refused(t, err, domain.Conflict, "requires format 11")
 
 	cmd.Space = "chess"
 	e.want("in a space", domain.Invalid)(e.StartBacktest(t.Context(), cmd))

@@ -9,7 +9,6 @@ import (
 	"ticketing/actors/control"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
-	"ticketing/runtime/wire"
 	"ticketing/test/testutil/racerun"
 )
 
@@ -27,7 +26,7 @@ type editing struct {
 }
 
 func newEditing(t *testing.T, policy control.Policy) *editing {
-	c, _ := openSpec(t, func() shard.Spec { return control.New(policy) }, func() int { return wire.Formats().Newest })
+	c, _ := openSpec(t, func() shard.Spec { return control.New(policy) })
 	e := &editing{T: t, Client: c, now: began}
 	e.builtin = e.upload("built in", true)
 	for _, slug := range []string{"chess", "golf"} {
@@ -122,14 +121,6 @@ func TestModeratorsKeepAnOperatorsModuleAndCanary(t *testing.T) {
 	change.Canary, change.Prepared = &domain.Candidate{Digest: own, Config: []byte(anyText), Share: 1}, e.generation()
 	e.want("start a canary", domain.OK)(e.SetRule(t.Context(), change))
 	e.want("during a canary", domain.Conflict)(e.save(serverModerator, "", anyText))
-}
-
-func TestEditingNeedsFormat6(t *testing.T) {
-	c, _ := openSpec(t, newControl, func() int { return domain.Format6 - 1 })
-	e := &editing{T: t, Client: c}
-	e.builtin = e.upload("built in", true)
-	e.want("conditions", domain.Conflict)(e.save(serverModerator, "", anyText))
-	e.want("a list", domain.Conflict)(e.saveList(serverModerator, "", "a", "x"))
 }
 
 func TestRuleHistoryIsBounded(t *testing.T) {

@@ -3,7 +3,6 @@ package control
 import (
 	"context"
 	"fmt"
-	"strings"
 	"time"
 
 	"ticketing/domain"
@@ -20,7 +19,6 @@ const (
 const (
 	opForget = iota + 900
 	opLegacy
-	opTables
 )
 
 type legacy struct {
@@ -38,7 +36,7 @@ type forget struct {
 // without an upload record.
 func Older() shard.Spec {
 	spec := New(Policy{})
-	spec.Handlers = append(spec.Handlers, shard.Command(opLegacy, writeLegacy), shard.Query(opTables, tables),
+	spec.Handlers = append(spec.Handlers, shard.Command(opLegacy, writeLegacy),
 		shard.Command(opForget, func(tx *shard.Tx, c *forget) (struct{}, error) {
 			tx.Delete(uploadKey(c.Digest))
 			return struct{}{}, nil
@@ -89,24 +87,8 @@ func writeLegacy(tx *shard.Tx, c *legacy) (struct{}, error) {
 	return struct{}{}, nil
 }
 
-// tables returns the prefixes of the non-empty tables.
-func tables(v *shard.View, _ *nothing) (found string, err error) {
-	v.Scan(shard.Key{0, 0}, func(k shard.Key, _ func(any)) bool {
-		if table := string(k[2]); !strings.Contains(found, table) {
-			found += table
-		}
-		return true
-	})
-	return found, nil
-}
-
 // Legacy writes plugin versions in the first format.
 func (c Client) Legacy(ctx context.Context, name string, modules ...domain.Digest) error {
 	_, _, err := system.Command[struct{}](ctx, c.sys, Name, 0, opLegacy, &legacy{Name: name, Modules: modules})
 	return err
-}
-
-// Tables returns the prefixes of the non-empty tables.
-func (c Client) Tables(ctx context.Context) (string, error) {
-	return system.Query[string](ctx, c.sys, Name, 0, opTables, &nothing{})
 }

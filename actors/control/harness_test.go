@@ -25,13 +25,11 @@ var operator = domain.Principal{Name: "op", Roles: domain.RoleUser | domain.Role
 // open runs the service on a single in-memory replica.
 func open(t testing.TB) (control.Client, *shard.Actor) {
 	t.Helper()
-	return openSpec(t, newControl, func() int { return wire.Formats().Newest })
+	return openSpec(t, func() shard.Spec { return control.New(control.Policy{}) })
 }
 
-func newControl() shard.Spec { return control.New(control.Policy{}) }
-
-// openSpec is like open, with a custom service spec and cluster format.
-func openSpec(t testing.TB, spec func() shard.Spec, format func() int) (control.Client, *shard.Actor) {
+// openSpec is like open, with a custom service spec.
+func openSpec(t testing.TB, spec func() shard.Spec) (control.Client, *shard.Actor) {
 	t.Helper()
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
@@ -50,7 +48,8 @@ func openSpec(t testing.TB, spec func() shard.Spec, format func() int) (control.
 		t.Fatal(err)
 	}
 	a := shard.NewActor(shard.Config{Shards: 1, Log: r, Machine: m, Spec: spec, Retention: time.Hour, MaxQueue: 64,
-		Format: format, Now: time.Now, ManualTidy: true, Fatal: fatal, Logger: quiet})
+		Format: func() int { return wire.Formats().Newest },
+		Now:    time.Now, ManualTidy: true, Fatal: fatal, Logger: quiet})
 	sys := system.New(quiet)
 	sys.Define(control.Name, 1)
 	ref, err := sys.Shard(control.Name, 0).Spawn(a)

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"ticketing/actors/control"
-	"ticketing/domain"
 )
 
 func TestEmailResultReplacesOneFromTheFuture(t *testing.T) {
@@ -20,14 +19,12 @@ func TestEmailResultReplacesOneFromTheFuture(t *testing.T) {
 	}
 }
 
-func TestTimesOfAnnouncementsNeedFormat10(t *testing.T) {
-	for format, want := range map[int]int{domain.Format9: 0, domain.Format10: 1} {
-		c, _ := openSpec(t, newControl, func() int { return format })
-		announced := control.Announcements{Version: 1, DeliveredAt: map[string]time.Time{"disk": time.Now()}}
-		must(t, c.UpdateHealth(t.Context(), control.HealthRecord{Announced: announced}))
+func TestTimesOfAnnouncementsAreStored(t *testing.T) {
+	c, _ := open(t)
+	announced := control.Announcements{Version: 1, DeliveredAt: map[string]time.Time{"disk": time.Now()}}
+	must(t, c.UpdateHealth(t.Context(), control.HealthRecord{Announced: announced}))
 
-		if got := c.Health().Announced; got.Version != 1 || len(got.DeliveredAt) != want {
-			t.Errorf("format %d: %+v", format, got)
-		}
+	if got := c.Health().Announced; got.Version != 1 || len(got.DeliveredAt) != 1 {
+		t.Errorf("%+v", got)
 	}
 }

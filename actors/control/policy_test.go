@@ -8,13 +8,12 @@ import (
 	"ticketing/actors/control"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
-	"ticketing/runtime/wire"
 )
 
 // signedRegistry is a control service under a policy, with a key, and a function that signs by it.
 func signedRegistry(t *testing.T, p control.Policy) (r *registry, key domain.SignerKey,
 	sign func(domain.Digest)) {
-	c, a := openSpec(t, func() shard.Spec { return control.New(p) }, func() int { return wire.Formats().Newest })
+	c, a := openSpec(t, func() shard.Spec { return control.New(p) })
 	r = &registry{c, t, a, time.Now().UTC().Truncate(time.Millisecond), p}
 	private := ed25519.NewKeyFromSeed(make([]byte, 32))
 	key = domain.SignerKey{Name: "release", Public: private.Public().(ed25519.PublicKey)}

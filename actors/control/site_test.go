@@ -7,7 +7,6 @@ import (
 	"ticketing/actors/control"
 	"ticketing/domain"
 	"ticketing/runtime/shard"
-	"ticketing/runtime/wire"
 )
 
 func name(s string) *string { return &s }
@@ -40,16 +39,5 @@ func TestSite(t *testing.T) {
 	must(t, err)
 	if len(evs) != 2 || evs[1].Type != domain.EvSiteChanged {
 		t.Errorf("the nodes hear %+v", evs)
-	}
-}
-
-// Programs before that know neither the event nor the table, so nothing is written as long as there may be one.
-func TestSiteWaitsForTheFormat(t *testing.T) {
-	format := domain.SiteFormat - 1
-	c, _ := openSpec(t, newControl, func() int { return format })
-	_, err := c.ChangeSite(t.Context(), domain.ChangeSite{By: operator, Name: name("Elbe")})
-	refused(t, err, domain.Conflict, "ticketing cluster upgrade")
-	if wire.Formats().Newest < domain.SiteFormat {
-		t.Error("this program does not know the format that it needs")
 	}
 }

@@ -14,7 +14,7 @@ import (
 type parts struct{ *registry }
 
 func newParts(t *testing.T) parts {
-	c, a := openSpec(t, control.Older, func() int { return domain.PlatformFormat })
+	c, a := openSpec(t, control.Older)
 	return parts{&registry{c, t, a, time.Now().UTC().Truncate(time.Millisecond), control.Policy{}}}
 }
 

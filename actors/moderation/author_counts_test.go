@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/runtime/shard"
 	"ticketing/test/testutil/hosttest"
 )
 
@@ -28,15 +29,15 @@ func TestModeratorsEditIsNotCountedAfterARemoval(t *testing.T) {
 }
 
 func TestCountsOfAnEarlierReleaseAreRebuilt(t *testing.T) {
-	w := newWorld(t, hosttest.ApproveAll)
-	w.format.Store(domain.Format9)
-	w.rules(rule("approve", hosttest.ApproveAll, ""))
+	w := newLenientWorld(t)
 	ann := w.author(0)
 	h := &history{world: w, t: t, ann: ann, first: w.comment(ann, "Buy my book.")}
 	h.say(domain.TicketReport, 1, domain.OutcomeReject, 1, "1 approved", "1 rejected")
+	w.inTx(ann.ID.Slot(), func(tx *shard.Tx) { // before format 10, the rejection left the approval counted
+		tx.Put(countsKey("", ann.ID), &domain.Counts{Approved: 1})
+	})
 	h.countsAre(ann.ID, domain.Counts{Approved: 1})
 
-	w.format.Store(domain.Format10)
 	seen, err := w.Seen(t.Context(), w.comment(ann, "Hello again.").ID)
 	if err != nil || seen.Counts != (domain.Counts{}) {
 		t.Errorf("the rules saw %+v: %v", seen.Counts, err)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/runtime/shard"
 )
 
 // reads returns how often the service's batches have read the database.
@@ -42,14 +43,24 @@ func TestMarkersSaveReads(t *testing.T) {
 // An item from before format 6 is still recognized once its bucket has markers.
 func TestMarkersKeepUnscopedItems(t *testing.T) {
 	w, _ := newErasureWorld(t)
-	var subjects []domain.ID
-	for rev, format := range []int{domain.SpaceFormat, domain.Format7, domain.Format7} {
-		w.format.Store(int64(format))
-		text := outsideText("1", true)
-		text.Rev = uint32(rev + 1)
-		d, err := w.judgeOne(text)
-		if subjects = append(subjects, d.Subject); err != nil || d.Subject != text.Text.ItemID() {
-			t.Fatalf("the revisions have the IDs %v: %v", subjects, err)
+	text := outsideText("1", true)
+	author, item := text.Text.Author().ID, text.Text.ItemID()
+	w.inTx(author.Slot(), func(tx *shard.Tx) {
+		tx.Put(decisionKey(author, item, 1, 0), &domain.Decision{
+			ID:      domain.NewID(author.Slot(), w.at, 1),
+			Kind:    domain.KindText,
+			Space:   text.Text.Space,
+			Author:  author,
+			Subject: item,
+			Rev:     1,
+			Status:  domain.Held,
+			At:      w.at,
+		})
+	})
+
+	for _, text.Rev = range []uint32{2, 3} {
+		if d, err := w.judgeOne(text); err != nil || d.Subject != item {
+			t.Fatalf("revision %d has the ID %v, want %v: %v", text.Rev, d.Subject, item, err)
 		}
 	}
 }
@@ -65,30 +76,17 @@ func (w *world) removeText(text domain.JudgeText) {
 }
 
 func TestFingerprintFilterMissesNoRemoval(t *testing.T) {
-	for _, removedIn := range []int{domain.Format7, domain.Format8} { // before and after the filter is built
-		w := newLenientWorld(t)
-		w.format.Store(int64(removedIn))
-		w.removeText(outsideText("1", true))
-		w.format.Store(domain.Format8)
-		if d, err := w.judgeOne(outsideText("2", true)); err != nil || d.Status != domain.Held {
-			t.Errorf("the copy of a text that was removed in format %d is %v: %v", removedIn, d.Status, err)
-		}
-	}
-}
-
-// A node of an older release would not add its removals to the filter.
-func TestNoFingerprintFilterBeforeFormat8(t *testing.T) {
-	w, run := newErasureWorld(t)
 	author := new(outsideText("1", true)).Text.Author().ID
-	for _, format := range []int{domain.Format7, domain.Format8} {
-		w.format.Store(int64(format))
-		run(func(m *ruleState) {
-			possible := mayBeFingerprinted(m.tx, author)
-			built := m.tx.Has(markerKey(rowFingerprinted, author))
-			if want := format == domain.Format8; built != want || possible == want {
-				t.Errorf("format %d: the filter is built: %v; fingerprints are possible: %v", format, built, possible)
-			}
-		})
+	for _, built := range []bool{false, true} {
+		w := newLenientWorld(t)
+		w.removeText(outsideText("1", true))
+		if !built { // as before format 8
+			w.inTx(author.Slot(), func(tx *shard.Tx) { tx.Delete(markerKey(rowFingerprinted, author)) })
+		}
+
+		if d, err := w.judgeOne(outsideText("2", true)); err != nil || d.Status != domain.Held {
+			t.Errorf("filter built %v: the copy of a removed text is %v: %v", built, d.Status, err)
+		}
 	}
 }
 

@@ -67,7 +67,7 @@ func (w *world) after(d domain.Decision, delta int, service string, e domain.Eve
 }
 
 func newLenientWorld(t *testing.T) *world {
-	w := newWorld(t, hosttest.ApproveAll)
+	w := newWorldWith(t, inTxHandler(), hosttest.ApproveAll)
 	w.rules(rule("approve", hosttest.ApproveAll, ""))
 	return w
 }
@@ -160,11 +160,6 @@ func (w *world) fingerprints(author domain.ID) (n int) {
 func TestFingerprintsAreBoundedAndErased(t *testing.T) {
 	w := newLenientWorld(t)
 	ann := w.author(0)
-	w.format.Store(domain.Format6 - 1)
-	if w.remove(w.comment(ann, homeAddress), ""); w.fingerprints(ann.ID) != 0 {
-		t.Error("a fingerprint is stored before the cluster is upgraded")
-	}
-	w.format.Store(domain.Format6)
 	for i := range maxFingerprints + 1 {
 		w.remove(w.comment(ann, fmt.Sprint("text ", i)), "")
 	}

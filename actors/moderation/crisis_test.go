@@ -9,16 +9,13 @@ import (
 // A release would exempt the outcome that reports the crisis, and a wait would delay its ticket.
 func TestCrisisNeverWaitsForAnExternalModel(t *testing.T) {
 	for _, tc := range []struct {
-		format int
 		status domain.Status
 		model  string
 		defers bool
 	}{
-		{domain.Format8, domain.Approved, domain.ModelFormatLocal, true},
-		{domain.Format8, domain.Held, domain.ModelFormatChat, false},
-		{domain.Format9, domain.Approved, domain.ModelFormatLocal, false},
-		{domain.Format9, domain.Approved, domain.ModelFormatChat, false},
-		{domain.Format9, domain.Held, domain.ModelFormatChat, true},
+		{domain.Approved, domain.ModelFormatLocal, false},
+		{domain.Approved, domain.ModelFormatChat, false},
+		{domain.Held, domain.ModelFormatChat, true},
 	} {
 		route := modelRoute{ModelSettings: domain.ModelSettings{Format: tc.model}}
 		crisis := domain.RuleOutcome{Labels: []string{domain.LabelSelfHarmIntent}}

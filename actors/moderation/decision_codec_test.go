@@ -28,18 +28,39 @@ func (w *world) occurrences(text string) (n int) {
 	return n
 }
 
+// rewriteDecision changes a stored decision, and stores it with its rules' versions, as releases before format 6 did.
+func (w *world) rewriteDecision(d domain.Decision, change func(*domain.Decision)) {
+	w.inTx(d.Author.Slot(), func(tx *shard.Tx) {
+		tx.Scan(revisionPrefix(d.Author, d.Subject, d.Rev), func(k shard.Key, decode func(any)) bool {
+			var stored domain.Decision
+			if decode(&stored); stored.ID == d.ID {
+				change(&stored)
+				tx.Put(k, stored) // the codec compacts only pointers
+			}
+			return true
+		})
+	})
+}
+
 // Decisions of both formats lie side by side, and are read alike.
 func TestDecisionsShareRuleVersionsFromFormat6(t *testing.T) {
-	w := newWorld(t, hosttest.HoldAll, hosttest.Ask)
-	w.format.Store(domain.Format6 - 1)
+	w := newWorldWith(t, inTxHandler(), hosttest.HoldAll, hosttest.Ask)
 	w.rules(rule("asks-first", hosttest.Ask, ""), rule("holds-all", hosttest.HoldAll, "{}"))
 	ann := w.author(0)
 	old := w.comment(ann, "before")
-	w.comment(ann, "the upgrade")
+	for _, d := range []domain.Decision{old, w.comment(ann, "the upgrade")} {
+		w.rewriteDecision(d, func(*domain.Decision) {})
+	}
+	w.inTx(ann.ID.Slot(), func(tx *shard.Tx) {
+		tx.Scan(shard.KeyAt(tableVersions, 0), func(k shard.Key, _ func(any)) bool {
+			tx.Delete(k)
+			return true
+		})
+	})
 	if n := w.occurrences("holds-all"); n != 2 {
 		t.Errorf("before the upgrade, %d values name the rule, want the 2 decisions", n)
 	}
-	w.format.Store(domain.Format6)
+
 	for range 3 {
 		d := w.comment(ann, "after")
 		if len(d.Rules) != 2 || d.Versions != [16]byte{} || !w.replay(d.ID).Same {

@@ -191,16 +191,20 @@ func TestErasedContentStaysErased(t *testing.T) {
 // The erasure of an author uses the index, also if the text of an item is gone. It scans only if the text was removed
 // before format 7.
 func TestErasureOfAnAuthorKnowsTheUnscopedIDs(t *testing.T) {
-	for format, indexed := range map[int]bool{domain.Format6: false, domain.Format7: true} {
+	for _, indexed := range []bool{false, true} {
 		w, _ := newErasureWorld(t)
-		w.format.Store(int64(format))
-		for _, key := range []string{"1", "2"} {
-			if _, err := w.judgeOne(outsideText(key, true)); err != nil {
-				t.Fatal(err)
-			}
-		}
+		deleted := ok(w.judgeOne(outsideText("1", true)))
+		ok(w.judgeOne(outsideText("2", true)))
 		w.erase(domain.OutsideText{Space: "game", Writer: "kim", Key: "1"}, func() {})
-		w.format.Store(domain.Format7)
+		if !indexed {
+			w.inTx(deleted.Author.Slot(), func(tx *shard.Tx) {
+				var e storedEvidence
+				tx.Get(evidenceKey(deleted.ID), &e)
+				e.Unscoped = domain.ID{}
+				tx.Put(evidenceKey(deleted.ID), &e)
+			})
+		}
+
 		kim := domain.OutsideText{Space: "game", Writer: "kim"}
 		e := kim.Erasure()
 		if err := errors.Join(w.BeginErasure(t.Context(), domain.Meta{At: w.at}, kim),
@@ -208,7 +212,7 @@ func TestErasureOfAnAuthorKnowsTheUnscopedIDs(t *testing.T) {
 			t.Fatal(err)
 		}
 		if terms := shard.StateScan(domain.Erasures{e}).Terms; len(terms) == 3 != indexed {
-			t.Errorf("after a deletion in format %d, the terms are %x", format, terms)
+			t.Errorf("unscoped ID stored %v: the terms are %x", indexed, terms)
 		}
 	}
 }

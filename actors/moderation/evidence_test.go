@@ -108,30 +108,25 @@ func TestStoredEvidence(t *testing.T) {
 	}
 }
 
-// While programs of the first format may be among the cluster's nodes no evidence, no configuration and no statistics
-// are stored: such a program would keep the text of an item that is deleted. As soon as the format is raised they are.
-func TestNothingNewBeforeTheFormat(t *testing.T) {
-	w := newWorld(t, hosttest.HoldAll)
-	w.format.Store(domain.FirstFormat)
+// The first format stored no evidence. Its decisions are counted, and their replay says why it cannot run.
+func TestDecisionsWithoutEvidence(t *testing.T) {
+	w := newWorldWith(t, inTxHandler(), hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, `{"a": 1}`))
 	ann := w.author(0)
 	early := w.comment(ann, "early")
-	w.later(2 * flushEvery)
-	w.comment(ann, "early, too")
-	if _, _, looked, _ := w.all(Query{Slot: ann.ID.Slot()}); looked != 0 || len(w.stored(0, "hold")) != 0 {
-		t.Errorf("%d pieces of evidence, statistics %+v", looked, w.stored(0, "hold"))
+	w.later(time.Minute)
+	for _, d := range []domain.Decision{early, w.comment(ann, "early, too")} {
+		w.inTx(ann.ID.Slot(), func(tx *shard.Tx) { tx.Delete(evidenceKey(d.ID)) })
 	}
+
 	if r := w.replay(early.ID); r.Same || !strings.Contains(r.Note, "before the server began storing the input to the rules") {
 		t.Errorf("%+v", r)
 	}
-	w.format.Store(domain.PlatformFormat)
-	w.later(2 * flushEvery)
+
+	w.later(time.Minute)
 	late := w.comment(ann, "late")
 	if r := w.replay(late.ID); !r.Same {
 		t.Errorf("%+v", r)
-	}
-	if rows := w.stored(0, "hold"); len(rows) != 1 || rows[0].Judged != 3 {
-		t.Errorf("%+v", rows)
 	}
 	p, err := w.Evidence(t.Context(), Query{Slot: ann.ID.Slot()})
 	if err != nil || p.Unseen != 2 || len(p.Cases) != 1 {

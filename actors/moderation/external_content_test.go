@@ -36,11 +36,6 @@ func (w *world) judgeOne(text domain.JudgeText) (domain.Decision, error) {
 func TestJudgeText(t *testing.T) {
 	w := newWorld(t, hosttest.HoldAll)
 	w.rules(rule("hold", hosttest.HoldAll, ""))
-	w.format.Store(domain.SpaceFormat - 1)
-	if _, err := w.judgeOne(outsideText("early", true)); err == nil {
-		t.Error("a cluster of an older format judges outside texts")
-	}
-	w.format.Store(domain.SpaceFormat)
 	first, err := w.judgeOne(outsideText("1", true))
 	if err != nil || first.Status != domain.Held || first.Kind != domain.KindText || first.ID.IsZero() {
 		t.Fatalf("%+v, %v", first, err)

@@ -53,17 +53,16 @@ var noon = time.UnixMilli(1_700_000_000_000).UTC()
 // clock.
 type world struct {
 	Client
-	t      testing.TB
-	host   *host.Host
-	node   *store.Node
-	db     *pebble.DB // the service's state
-	sys    *system.System
-	at     time.Time
-	now    atomic.Int64 // timestamp for log entries, in Unix milliseconds
-	n      uint64
-	gen    uint64
-	format atomic.Int64 // cluster format
-	lost   atomic.Int32 // number of upcoming proposals to drop
+	t    testing.TB
+	host *host.Host
+	node *store.Node
+	db   *pebble.DB // the service's state
+	sys  *system.System
+	at   time.Time
+	now  atomic.Int64 // timestamp for log entries, in Unix milliseconds
+	n    uint64
+	gen  uint64
+	lost atomic.Int32 // number of upcoming proposals to drop
 }
 
 // lossy drops proposals, as a leader change would.
@@ -97,7 +96,6 @@ func newWorldWith(t testing.TB, extra shard.Handler, modules ...[]byte) *world {
 	w := &world{t: t, host: host.New(source, host.Options{Usual: slow, Most: slow, CodeCache: hosttest.CodeCache()}),
 		sys: system.New(quiet), at: noon}
 	w.now.Store(noon.UnixMilli())
-	w.format.Store(int64(wire.Formats().Newest))
 	names := []string{"users", "posts", "comments", "tickets", Name}
 	specs := []func() shard.Spec{producer("users"), producer("posts"), producer("comments"), producer("tickets"),
 		func() shard.Spec {
@@ -131,10 +129,9 @@ func newWorldWith(t testing.TB, extra shard.Handler, modules ...[]byte) *world {
 				log = lossy{r, &w.lost}
 			}
 			a := shard.NewActor(shard.Config{Shard: id, Index: i, Shards: worldShards, Log: log, Machine: m, Spec: spec,
-				Source: w, Retention: time.Hour, CommitDelay: time.Hour, MaxQueue: 64, Format: func() int {
-					return int(w.format.Load())
-				},
-				Now: func() time.Time { return time.UnixMilli(w.now.Load()) }, ManualTidy: true,
+				Source: w, Retention: time.Hour, CommitDelay: time.Hour, MaxQueue: 64,
+				Format: func() int { return wire.Formats().Newest },
+				Now:    func() time.Time { return time.UnixMilli(w.now.Load()) }, ManualTidy: true,
 				Fatal: fatal, Logger: quiet})
 			ref, err := w.sys.Shard(name, i).Spawn(a)
 			if err != nil {

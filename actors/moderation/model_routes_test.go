@@ -186,25 +186,6 @@ func TestQueueHeadHasEveryAccount(t *testing.T) {
 	}
 }
 
-func TestModelRefusalsNeedFormat7(t *testing.T) {
-	w := newWorld(t, hosttest.ApproveAll)
-	w.format.Store(domain.Format6)
-	w.rules(modelWorldRules()...)
-	cmd := SaveModel{By: modelOperator, IfMatch: domain.AnyMatch}
-	cmd.Endpoint.ModelEndpoint = w.saveModel(nil)
-	cmd.Endpoint.MaxTokens = 1
-	if _, err := w.SaveModel(t.Context(), cmd); domain.KindOf(err) != domain.Conflict {
-		t.Errorf("saving a token limit: %v", err)
-	}
-	d := w.comment(w.author(0), "unsure")
-	if r := w.queue(d.Author).Oldest[0]; !r.Sender.IsZero() || r.HoldOnRefusal {
-		t.Errorf("the request is %+v", r)
-	}
-	if w.answer(d, refusal); w.wantDecisions(d, 2, domain.Approved).Model.Refused {
-		t.Error("the refusal is stored")
-	}
-}
-
 func TestModelQueueSurvivesLostEntries(t *testing.T) {
 	w := newModelWorld(t, nil)
 	first := w.comment(w.author(0), "rude")
@@ -247,11 +228,6 @@ func TestModelEndpointChanges(t *testing.T) {
 		if _, err := w.SaveModel(t.Context(), cmd); domain.KindOf(err) != want {
 			t.Errorf("got %v, want %v", err, want)
 		}
-	}
-	w.format.Store(domain.Format6 - 1)
-	err := w.DeleteModel(t.Context(), domain.Meta{}, modelOperator, testEndpoint)
-	if domain.KindOf(err) != domain.Conflict {
-		t.Errorf("before format 6: %v", err)
 	}
 	if _, keep, _ := RestoreValue(modelRoutesKey(), nil, nil); keep {
 		t.Error("a restore keeps the routes")

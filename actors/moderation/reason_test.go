@@ -52,22 +52,16 @@ func reword(t *testing.T) {
 	}
 }
 
-// A release with new messages handles old and new decisions alike, before and after the upgrade of the cluster.
+// A release with new messages handles old and new decisions alike.
 func TestRewordedMessagesChangeNoHandling(t *testing.T) {
 	released := holdMessages
 	reword(t)
-	for _, formats := range [][2]int64{{domain.Format7, domain.Format7}, {domain.Format7, domain.Format8},
-		{domain.Format8, domain.Format8}} {
+	for _, old := range []bool{true, false} {
 		w := newLenientWorld(t)
-		w.format.Store(formats[0])
 		wantHold := func(d domain.Decision, code domain.ReasonCode) domain.Decision {
 			t.Helper()
-			text, stored := holdMessages[code], code
-			if w.format.Load() < domain.Format8 { // older nodes recognize the hold by its text
-				text, stored = released[code], domain.ReasonNone
-			}
-			if d.Status != domain.Held || d.ReasonCode() != code || d.Reason != text || d.StoredCode != stored {
-				t.Errorf("formats %v: %v %q, stored as %q, want %q", formats, d.Status, d.Reason, d.StoredCode, code)
+			if d.Status != domain.Held || d.Reason != holdMessages[code] || d.StoredCode != code {
+				t.Errorf("old %v: %v %q, stored as %q, want %q", old, d.Status, d.Reason, d.StoredCode, code)
 			}
 			return d
 		}
@@ -79,11 +73,17 @@ func TestRewordedMessagesChangeNoHandling(t *testing.T) {
 		edit := wantHold(w.edit(other, "Hello again."), domain.ReasonTakenDown)
 		w.undo(report) // now only the reason of the hold says that the next edit needs a review
 
-		w.format.Store(formats[1])
+		if old { // before format 8, a hold had only the released sentence
+			dropCode := func(d *domain.Decision) { d.Reason, d.StoredCode = released[d.StoredCode], domain.ReasonNone }
+			w.rewriteDecision(copied, dropCode)
+			w.rewriteDecision(edit, dropCode)
+			dropCode(&copied)
+		}
+
 		edit = wantHold(w.edit(edit, "Hello once more."), domain.ReasonTakenDown)
 		for held, want := range map[*domain.Decision]string{&copied: copied.Reason, &edit: noReason} {
 			if _, d := w.review(*held, domain.TicketHeld, domain.OutcomeReject, ""); d.Reason != want {
-				t.Errorf("formats %v: the rejection has the reason %q, want %q", formats, d.Reason, want)
+				t.Errorf("old %v: the rejection has the reason %q, want %q", old, d.Reason, want)
 			}
 		}
 	}
@@ -107,13 +107,12 @@ func TestNoteIsNotMistakenForADeniedAppeal(t *testing.T) {
 
 // The rules return a built-in sentence, which must not have the effects of the built-in hold.
 func TestRuleIsNotMistakenForABuiltInHold(t *testing.T) {
-	for _, format := range []int{domain.Format7, domain.Format8} {
-		for code, text := range holdMessages {
-			d := conclude(&domain.Item{},
-				[]domain.RuleOutcome{{Rule: "r", Action: domain.ActionHold, Detail: text}})
-			if d.ReasonCode() == code || d.Reason != text {
-				t.Errorf("format %d: a rule's %q has the code %q", format, d.Reason, d.ReasonCode())
-			}
+	for code, text := range holdMessages {
+		d := conclude(&domain.Item{}, []domain.RuleOutcome{{Rule: "r", Action: domain.ActionHold, Detail: text}})
+		old := d
+		old.StoredCode = domain.ReasonNone // as before format 8
+		if d.ReasonCode() == code || old.ReasonCode() == code || d.Reason != text {
+			t.Errorf("a rule's %q has the code %q, and in an old record %q", d.Reason, d.ReasonCode(), old.ReasonCode())
 		}
 	}
 }

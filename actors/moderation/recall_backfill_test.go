@@ -34,13 +34,8 @@ func (w *indexWorld) rejectAsCaller(texts []domain.JudgeText) {
 func TestRecallIndexIsBuiltWhileContentChanges(t *testing.T) {
 	w, ctx := newIndexWorld(t, 1), t.Context()
 	w.rules(wordRule("bad", "hold", "apple"))
-	w.format.Store(domain.Format6)
 	w.flood(700, "apple")
 	home := w.texts[0].Text.Author().ID.Slot().Shard(worldShards)
-	if _, err := system.Backfill(ctx, w.sys, Name, home); err == nil {
-		t.Error("the backfill ran at format 6")
-	}
-	w.format.Store(domain.Format7)
 	steps := 0
 	for ; ok(system.Backfill(ctx, w.sys, Name, home)); steps++ {
 		w.rejectAsCaller(w.texts[10*steps:][:10])
@@ -53,7 +48,6 @@ func TestRecallIndexIsBuiltWhileContentChanges(t *testing.T) {
 	if w.backfill(); steps < 2 || !ok(w.RecallIndexReady(ctx)) {
 		t.Fatalf("the index is not ready, or took only %d steps", steps)
 	}
-	w.format.Store(domain.Format6) // a new leader that has not heard of the upgrade yet
 	w.flood(10, "apple")
 	w.erase(domain.OutsideText{Writer: "kim", Key: "300"}, func() {})
 	if c := w.compareWithScan(domain.RecallFilter{Rule: "bad"}); c[0].Held != 709 {

@@ -156,20 +156,20 @@ func TestEndedRowsGo(t *testing.T) {
 	}
 }
 
-// Before the format is raised nothing is counted. What was stored until then is found by the passes over the rows.
+// The first format did not count what rules store. The passes over the rows find it.
 func TestMemoryOfBeforeTheFormatIsCounted(t *testing.T) {
-	w := newWorld(t, hosttest.Ask)
-	w.format.Store(domain.FirstFormat)
+	w := newWorldWith(t, inTxHandler(), hosttest.Ask)
 	w.rules(rule("ask", hosttest.Ask, ""))
 	ann := w.author(0)
 	slot := ann.ID.Slot()
 	for i := range 20 {
 		w.post(ann, "fill", fmt.Sprintf("old %02d ", i))
+		w.inTx(slot, func(tx *shard.Tx) { tx.Delete(usedKey(slot, "ask")) })
 	}
 	if n, _ := w.rows(slot, tableValue, "ask"); n != 20*(abi.MaxKept/4073) || w.used(slot, "ask").Bytes != 0 {
 		t.Fatalf("%d values, counted %+v", n, w.used(slot, "ask"))
 	}
-	w.format.Store(domain.PlatformFormat)
+
 	for i := range 40 {
 		w.post(ann, "fill", fmt.Sprintf("new %02d ", i))
 	}

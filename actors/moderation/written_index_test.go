@@ -8,7 +8,6 @@ import (
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
-	"ticketing/runtime/system"
 )
 
 // compareWrittenIndex requires that the index has exactly the searchable evidence, each row in its current space.
@@ -31,28 +30,22 @@ func (w *world) compareWrittenIndex() {
 	}
 }
 
-func TestNewestBeforeAndAfterTheUpgrade(t *testing.T) {
+func TestNewestBeforeAndAfterTheBackfill(t *testing.T) {
 	w := newWorld(t)
 	w.rules()
-	w.format.Store(domain.Format8)
 	var want []domain.ID
 	for i := range 7 {
 		w.later(time.Second)
 		want = slices.Insert(want, 0, w.comment(w.author(i%worldShards), fmt.Sprint("Heron ", i)).ID)
 	}
 
-	if _, err := system.BackfillAt(t.Context(), w.sys, Name, 0, domain.Format9); err == nil {
-		t.Error("a leader at format 8 accepted the backfill of format 9")
-	}
-
-	for _, upgraded := range []bool{false, true} {
-		if upgraded {
-			w.format.Store(domain.Format9)
+	for _, indexed := range []bool{false, true} {
+		if indexed {
+			w.backfill()
 		}
-		w.backfill()
 		ok(0, w.sys.Shard(Name, 0).Local().Read(func(v *shard.View) error {
-			if v.IndexReady(tableWritten, 0) != upgraded {
-				t.Errorf("the index should be ready: %v", upgraded)
+			if v.IndexReady(tableWritten, 0) != indexed {
+				t.Errorf("the index should be ready: %v", indexed)
 			}
 			return nil
 		}))
@@ -68,7 +61,7 @@ func TestNewestBeforeAndAfterTheUpgrade(t *testing.T) {
 			before = next
 		}
 		if !slices.Equal(got, want) || !before.IsZero() {
-			t.Errorf("upgraded %v: the pages have %v, want %v", upgraded, got, want)
+			t.Errorf("indexed %v: the pages have %v, want %v", indexed, got, want)
 		}
 	}
 }

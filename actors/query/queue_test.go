@@ -6,9 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2"
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"ticketing/domain"
 )
 
@@ -121,24 +118,4 @@ func TestQueueCounts(t *testing.T) {
 			t.Errorf("with a limit of 5: got %+v, %v of %+v", got, err, want)
 		}
 	}
-}
-
-// The previous release's read model serves the queue while the new one is built.
-func TestQueueInOlderFormat(t *testing.T) {
-	db := openDB(t, vfs.NewMem())
-	p := openOn(t, db)
-	all := loadTickets(t, p, 4, 1)
-	index := ticketList(queuedTickets)
-	for _, err := range []error{p.Close(), db.DeleteRange(index, prefixEnd(index), pebble.NoSync),
-		db.Set(metaKey("format"), []byte{variantsFormat}, pebble.NoSync)} {
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
-	older, err := OpenOlder(db)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer older.Close()
-	checkQueue(t, older, all, domain.TicketFilter{Oldest: true, Due: new(domain.Site).QueueSettings()})
 }

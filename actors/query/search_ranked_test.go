@@ -3,7 +3,6 @@ package query
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 	"time"
 
@@ -63,23 +62,6 @@ func TestRankedSearch(t *testing.T) {
 			if got := find(tc.text, tc.order, func() {}); len(got) != tc.want {
 				t.Errorf("%s finds %q, want %d", tc.text, got, tc.want)
 			}
-		}
-	}
-}
-
-// The previous read model answers while a new one is built, and its index has no title terms.
-func TestRankedSearchWithoutTitleTerms(t *testing.T) {
-	p := openEmpty(t, func(l *limits) { l.noTitles = true })
-	push(t, p, fromPosts, &domain.PostCreated{Post: thePost("Commuting", content(1, 1, domain.Approved, 1))})
-	for term := range p.index.words {
-		if strings.HasPrefix(term, markTitle) {
-			p.index.words[term].docs = nil
-		}
-	}
-	for _, order := range []domain.SearchOrder{domain.SearchRelevance, domain.SearchSimilar} {
-		page, err := p.Find(t.Context(), domain.Viewer{}, domain.SearchFilter{Text: "commute", Order: order}, domain.Page{})
-		if err != nil || len(page.Hits) != 1 {
-			t.Errorf("order %d: %+v, %v", order, page.Hits, err)
 		}
 	}
 }

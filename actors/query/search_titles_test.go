@@ -1,13 +1,10 @@
 package query
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"testing"
 	"time"
-
-	"github.com/cockroachdb/pebble/v2"
 
 	"ticketing/domain"
 )
@@ -64,37 +61,6 @@ func TestBestTitleComesFirstAmongManyMatches(t *testing.T) {
 		if got[0] != titles[1] || len(got) != windowDocs+12 {
 			t.Errorf("%d similar topics, beginning with %q", len(got), got[0])
 		}
-	}
-}
-
-// The previous read model answers while a new one is built. It has neither title lengths nor topic counts.
-func TestFormatWithoutTitleLengths(t *testing.T) {
-	titles := slices.Repeat([]string{"Don't panic"}, windowDocs+1)
-	built := withTitles(t, 1<<20, titles...)
-	delete(built.index.words, markTitle+lengthTerm(2))
-	delete(built.index.words, markTitle+"dont")
-	built.flushing = built.index
-	totals := built.totals
-	totals.listed = topicCounts{}
-	stored := totals.append(nil)
-
-	err := errors.Join(built.writeSegment(built.logged), built.Close(),
-		built.db.Set(metaKey("totals"), stored[:len(stored)-2], pebble.NoSync),
-		built.db.Set(metaKey("format"), []byte{titlesFormat}, pebble.NoSync))
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	p, err := OpenOlder(built.db.DB)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer p.Close()
-
-	found := foundTitles(t, p, "don't", domain.SearchRelevance)
-	topics, _ := p.CountTopics(domain.FirstSpace)
-	if len(found) != len(titles) || int(topics) != len(titles) {
-		t.Errorf("%d results and %d topics, want %d", len(found), topics, len(titles))
 	}
 }
 

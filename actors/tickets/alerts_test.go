@@ -30,7 +30,6 @@ func (d *harness) wantAlerts(ticket domain.ID, want ...string) {
 
 func TestOnlyOpeningAndUrgencyCauseAlerts(t *testing.T) {
 	d := newHarness(t)
-	d.format.Store(domain.Format9)
 	id := d.held(1)
 	d.do(domain.OK, opClaim, d.claim(mia, id))
 	d.do(domain.OK, opEscalate, &domain.EscalateTicket{Meta: d.meta(), By: mia, ID: id, Text: "Unsure."})
@@ -42,7 +41,6 @@ func TestOnlyOpeningAndUrgencyCauseAlerts(t *testing.T) {
 
 func TestReopenedSupportRequestCausesAnAlert(t *testing.T) {
 	d := newHarness(t)
-	d.format.Store(domain.Format9)
 	id := d.do(domain.OK, opOpen, d.open(ada, domain.TicketSupport, 0, domain.ID{})).ID
 	d.do(domain.OK, opNote, d.note(ada, id, true))
 	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeAnswered))
@@ -50,17 +48,8 @@ func TestReopenedSupportRequestCausesAnAlert(t *testing.T) {
 	d.wantAlerts(id, "normal opened=true", "normal opened=true")
 }
 
-func TestNoAlertsBeforeFormat9(t *testing.T) {
-	d := newHarness(t)
-	d.format.Store(domain.Format8)
-	id := d.held(1)
-	d.do(domain.OK, opEscalate, &domain.EscalateTicket{Meta: d.meta(), By: mia, ID: id, Text: "Unsure."})
-	d.wantAlerts(id)
-}
-
 func TestImportsCauseNoAlerts(t *testing.T) {
 	d := newHarness(t)
-	d.format.Store(domain.Format9)
 	held := domain.Decision{Kind: domain.KindComment, Subject: domain.ImportedID(domain.KindComment, 0, "1"), Rev: 1,
 		Author: ada.ID, Status: domain.Held}
 	d.decided(held)

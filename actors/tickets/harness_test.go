@@ -7,7 +7,6 @@ import (
 	"io"
 	"log/slog"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -53,11 +52,25 @@ func registry() shard.Spec {
 
 const opHasRow = 65_000
 
-// inspectable returns the service with a query that tells whether a row exists.
+// opMoveOpenKey moves an entry of the index of open tickets to the key that an earlier release used.
+const opMoveOpenKey = 9_000
+
+type moveOpenKey struct {
+	domain.Meta `cbor:"1,keyasint"`
+	from, to    shard.Key
+}
+
+// inspectable returns the service with opMoveOpenKey, and with a query that tells whether a row exists.
 func inspectable() shard.Spec {
 	spec := New(nil)
 	spec.Handlers = append(spec.Handlers, shard.Query(opHasRow, func(v *shard.View, k *shard.Key) (bool, error) {
 		return v.Has(*k), nil
+	}), shard.Command(opMoveOpenKey, func(tx *shard.Tx, c *moveOpenKey) (found bool, _ error) {
+		var id domain.ID
+		found = tx.Get(c.from, &id)
+		tx.Delete(c.from)
+		tx.Put(c.to, id)
+		return found, nil
 	}))
 	return spec
 }
@@ -107,14 +120,12 @@ type harness struct {
 	boxes  map[string]*mailbox
 	at     time.Time
 	n      uint64
-	format atomic.Int64 // cluster format
 }
 
 func newHarness(t *testing.T) *harness {
 	t.Helper()
 	d := &harness{t: t, actors: map[string]*shard.Actor{}, boxes: map[string]*mailbox{},
 		at: time.UnixMilli(1_700_000_000_000).UTC()}
-	d.format.Store(int64(wire.Formats().Newest))
 	quiet := slog.New(slog.NewTextHandler(io.Discard, nil))
 	fatal := func(err error) { t.Error(err) }
 	node, err := store.Open(store.Options{FS: vfs.NewMem(), Dir: "data", Services: []string{"moderation", domain.ServiceControl, Name}, Fatal: fatal, Logger: quiet})
@@ -134,8 +145,9 @@ func newHarness(t *testing.T) *harness {
 		if err != nil {
 			t.Fatal(err)
 		}
-		a := shard.NewActor(shard.Config{Shard: id, Shards: 1, Log: r, Machine: m, Spec: spec, Source: d, Retention: time.Hour, MaxQueue: 64, Format: func() int { return int(d.format.Load()) },
-			Now: func() time.Time { return time.UnixMilli(1_700_000_000_000) }, ManualTidy: true,
+		a := shard.NewActor(shard.Config{Shard: id, Shards: 1, Log: r, Machine: m, Spec: spec, Source: d, Retention: time.Hour, MaxQueue: 64,
+			Format: func() int { return wire.Formats().Newest },
+			Now:    func() time.Time { return time.UnixMilli(1_700_000_000_000) }, ManualTidy: true,
 			Fatal: fatal, Logger: quiet})
 		box := &mailbox{wake: make(chan struct{}, 1)}
 		d.actors[name], d.boxes[name] = a, box

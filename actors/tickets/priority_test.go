@@ -30,14 +30,3 @@ func TestNewAccountsCannotCrowdOutTrustedReporters(t *testing.T) {
 		t.Errorf("trusted reporters caused only %+v and %+v", ticket.Rank(), ticket.Tally)
 	}
 }
-
-func TestNoRankIsStoredBeforeFormat6(t *testing.T) {
-	d := newHarness(t)
-	d.format.Store(domain.Format6 - 1)
-	for n := range 3 {
-		ticket := d.reportBy(n, domain.ReporterTrusted)
-		if ticket.Ranked != (domain.TicketRank{}) || ticket.Tally != (domain.ReportTally{}) {
-			t.Errorf("stored %+v and %+v", ticket.Ranked, ticket.Tally)
-		}
-	}
-}

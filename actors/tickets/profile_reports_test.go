@@ -7,7 +7,7 @@ import (
 )
 
 func TestProfileReportsInOneSlotStayApart(t *testing.T) {
-	for _, firstFormat := range []int64{domain.Format8, domain.Format9} {
+	for _, old := range []bool{true, false} {
 		d := newHarness(t)
 		neighbor := domain.NewID(ada.ID.Slot(), d.at, 70)
 		report := func(author domain.ID, n uint64) domain.Ticket {
@@ -16,16 +16,24 @@ func TestProfileReportsInOneSlotStayApart(t *testing.T) {
 				Author: author, Text: "Rude."})
 		}
 
-		d.format.Store(firstFormat)
 		first := report(ada.ID, 71)
-		d.format.Store(domain.Format9)
+		if old { // before format 9, all profiles in a slot shared one key
+			move := &moveOpenKey{
+				Meta: d.meta(),
+				from: openKey(ada.ID, domain.TicketReport, ada.ID),
+				to:   openKey(ada.ID, domain.TicketReport, domain.ID{}),
+			}
+			if found, err := d.ask(Name, opMoveOpenKey, move); found != true {
+				t.Fatalf("the report is not indexed by its user: %v", err)
+			}
+		}
 		second := report(neighbor, 72)
 
 		if second.Author != neighbor {
-			t.Errorf("format %d: the report joined a ticket about another user", firstFormat)
+			t.Errorf("old %v: the report joined a ticket about another user", old)
 		}
 		if report(ada.ID, 73).ID != first.ID || report(neighbor, 74).ID != second.ID {
-			t.Errorf("format %d: a later report did not join its user's ticket", firstFormat)
+			t.Errorf("old %v: a later report did not join its user's ticket", old)
 		}
 	}
 }

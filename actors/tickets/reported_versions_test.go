@@ -17,8 +17,7 @@ func TestReportedVersionsAreErased(t *testing.T) {
 	} {
 		d := newHarness(t)
 		id, reporter := domain.NewID(ada.ID.Slot(), d.at, 77), domain.Principal{ID: domain.NewID(1, d.at, 78)}
-		reportIn := func(format int, rev uint32) {
-			d.format.Store(int64(format))
+		report := func(rev uint32) {
 			d.do(domain.OK, opOpen, &domain.OpenTicket{Meta: d.meta(), By: reporter, ID: id, Kind: domain.TicketReport,
 				Subject: tc.subject, Author: ada.ID, Text: "Rude.", Reported: &domain.ReportedVersion{Rev: rev}})
 		}
@@ -31,10 +30,8 @@ func TestReportedVersionsAreErased(t *testing.T) {
 				t.Errorf("%s, %s: %v", name, when, c.Reported)
 			}
 		}
-		reportIn(domain.Format7, 1)
-		has("before the upgrade", 0)
 		for rev := range uint32(maxReportedVersions + 2) {
-			reportIn(domain.Format8, rev)
+			report(rev)
 		}
 		has("after many reports", maxReportedVersions)
 		d.gone(tc.gone)

@@ -94,14 +94,3 @@ func TestUndoFindsItsPlace(t *testing.T) {
 	d.do(domain.OK, opDecide, d.decide(mia, help, domain.OutcomeAnswered))
 	d.do(domain.OK, opUndo, d.undo(mia, help))
 }
-
-// TestUndoWaitsForTheFormat: a program before it would leave the item as it was decided.
-func TestUndoWaitsForTheFormat(t *testing.T) {
-	d := newHarness(t)
-	id := d.held(1)
-	d.do(domain.OK, opDecide, d.decide(mia, id, domain.OutcomeReject))
-	d.format.Store(domain.UndoFormat - 1)
-	d.do(domain.Conflict, opUndo, d.undo(mia, id))
-	d.format.Store(domain.UndoFormat)
-	d.do(domain.OK, opUndo, d.undo(mia, id))
-}

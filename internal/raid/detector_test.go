@@ -284,7 +284,7 @@ func FuzzFingerprint(f *testing.F) {
 		}
 		c := newStream().Fingerprint(&domain.Item{Text: text})
 		if c != nil && (len(c.Roles) != len(c.Sketch)/2 || len(c.Domains) > maxDomains ||
-			len(appendKeys(nil, c)) > maxKeys || compare(c, WithoutRoles(c)) != compare(WithoutRoles(c), c)) {
+			len(appendKeys(nil, c)) > maxKeys || compare(c, withoutRoles(c)) != compare(withoutRoles(c), c)) {
 			t.Fatalf("%+v", c)
 		}
 	})

@@ -46,14 +46,37 @@ func TestBystandersWhoQuoteARaidAreNotHeld(t *testing.T) {
 	}
 }
 
-// Before format 7, other nodes learn only the author's distinctive words.
+// withoutRoles returns a candidate as events from before format 7 have it: with only the author's distinctive words.
+func withoutRoles(c *domain.RaidCandidate) *domain.RaidCandidate {
+	out := *c
+	out.Sketch = nil
+	out.Roles = nil
+	out.Wording = 0
+	out.Domains = nil
+
+	weight := 0
+	for i, r := range c.Roles {
+		if roleOf(r) == roleOwn {
+			out.Sketch = append(out.Sketch, c.Sketch[2*i:2*i+2]...)
+			weight += int(r & weightMask)
+		}
+	}
+
+	if weight < minCopy {
+		out.Sketch = nil
+	} else if isShort(c) {
+		out.Sketch = append(out.Sketch, 0)
+	}
+	return &out
+}
+
 func TestCandidatesWithoutRolesStillMatch(t *testing.T) {
 	s := newStream()
 	for i := range uint64(domain.RaidTextAuthors) {
 		c := s.Fingerprint(&domain.Item{Text: "Buy cheap pills from our pharmacy, with overnight delivery"})
 		id := domain.NewID(0, s.at, i)
 		c.Copy = domain.RaidCopy{Subject: id, Author: id, Decision: id}
-		if m := s.Add(WithoutRoles(c)); i+1 == domain.RaidTextAuthors && len(m.Copies) != domain.RaidTextAuthors {
+		if m := s.Add(withoutRoles(c)); i+1 == domain.RaidTextAuthors && len(m.Copies) != domain.RaidTextAuthors {
 			t.Errorf("%+v", m)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/meter"
 )
 
@@ -18,6 +19,11 @@ func NewUntimed(source domain.ModuleSource, opts Options) *Host {
 		l.InitMicros = cmp.Or(l.InitMicros, ample)
 	}
 	return New(source, opts)
+}
+
+// OpenWithWords is Open with a version of text matching, as an earlier release used it.
+func (h *Host) OpenWithWords(ctx context.Context, set domain.RuleSet, v words.Version) (domain.Judge, error) {
+	return h.open(ctx, set, judgeOptions{words: v})
 }
 
 // Loaded returns how many versions are loaded.

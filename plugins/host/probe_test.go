@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/test/testutil/hosttest"
 )
 

@@ -7,36 +7,38 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/abi"
 	"ticketing/plugins/host"
 	"ticketing/test/testutil/hosttest"
 )
 
-// hostAt returns a host in a cluster whose format the test can raise.
-func hostAt(t *testing.T, format *int, modules ...[]byte) *host.Host {
+// openWithWords returns a judge that uses a version of text matching.
+func openWithWords(t *testing.T, h *host.Host, v words.Version, rule domain.Rule) domain.Judge {
 	t.Helper()
-	return hostWith(t, host.Options{Format: func() int { return *format }}, modules...)
+	j, err := h.OpenWithWords(t.Context(), ruleSet(0, rule), v)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(j.Close)
+	return j
 }
 
-// Until the upgrade, decisions are those that the previous release can replay. Then a running judge switches, and the
-// decisions from both sides replay with the same fuel, also with a list that is stored apart.
-func TestWordsVersionFollowsClusterFormat(t *testing.T) {
-	format, list := 5, []byte("sik")
-	h := hostAt(t, &format, hosttest.Probe, list)
+// Decisions replay with their own version of text matching and the same fuel, also with a list that is stored apart.
+func TestReplayFollowsTheWordsVersion(t *testing.T) {
+	list := []byte("sik")
+	h := hostWith(t, host.Options{}, hosttest.Probe, list)
 	digest, _ := domain.DigestOf(list).MarshalText()
 	rule := uploaded("probe", hosttest.Probe, fmt.Sprintf(`{"match": [{"words": %q}], "regex": [["\\bçok"]]}`, digest))
-	j := openIn(t, h, ruleSet(7, rule))
 	items := []*domain.Item{titled("match 0", "çok sık"), titled("regex 0", "çok sık")}
 	var stored []domain.RuleOutcome
 	for i, want := range []struct {
-		format int
-		words  uint8
-		found  bool
-	}{{5, 2, true}, {5, 2, false}, {6, 3, false}, {6, 3, true}} {
-		format = want.format
-		o := j.Judge(items[i%2], nil).Outcomes[0]
-		if o.Failure != "" || o.Words != want.words || (int32(o.Code) != -1) != want.found {
-			t.Errorf("%s at format %d: %+v", items[i%2].Title, format, o)
+		words words.Version
+		found bool
+	}{{words.V2, true}, {words.V2, false}, {words.V3, false}, {words.V3, true}} {
+		o := openWithWords(t, h, want.words, rule).Judge(items[i%2], nil).Outcomes[0]
+		if o.Failure != "" || words.Version(o.Words) != want.words || (int32(o.Code) != -1) != want.found {
+			t.Errorf("%s in version %d: %+v", items[i%2].Title, want.words, o)
 		}
 		stored = append(stored, o)
 	}
@@ -44,9 +46,6 @@ func TestWordsVersionFollowsClusterFormat(t *testing.T) {
 		if r, err := h.Replay(t.Context(), items[i%2], o, rule.Config, nil); err != nil || !r.SameFuel {
 			t.Errorf("decision %d: %+v, %v", i, r, err)
 		}
-	}
-	if _, instances := h.Holds(); instances != 1 {
-		t.Errorf("%d instances are running", instances)
 	}
 	stored[0].Words = 200
 	r, err := h.Replay(t.Context(), items[0], stored[0], rule.Config, nil)
@@ -56,14 +55,12 @@ func TestWordsVersionFollowsClusterFormat(t *testing.T) {
 }
 
 func TestPunctuationIsWidenedOnlyInOldDecisions(t *testing.T) {
-	format := domain.Format9
-	h := hostAt(t, &format, hosttest.Probe)
+	h := hostWith(t, host.Options{}, hosttest.Probe)
 	rule := uploaded("probe", hosttest.Probe, `{"match": [{"words": ["！"], "disguised": true}]}`)
-	j := openIn(t, h, ruleSet(7, rule))
 	plain := titled("match 0", "Great to see you!")
-	old := j.Judge(plain, nil).Outcomes[0]
+	old := openWithWords(t, h, words.V5, rule).Judge(plain, nil).Outcomes[0]
 
-	format = domain.Format10
+	j := openIn(t, h, ruleSet(7, rule))
 	now := j.Judge(plain, nil).Outcomes[0]
 	typed := j.Judge(titled("match 0", "すごい！"), nil).Outcomes[0]
 	if int32(old.Code) == -1 || int32(now.Code) != -1 || int32(typed.Code) == -1 {
@@ -79,9 +76,9 @@ func TestPunctuationIsWidenedOnlyInOldDecisions(t *testing.T) {
 
 // Rules store hashes and folded texts, so an upgrade must not change them.
 func TestHashesSurviveTheUpgrade(t *testing.T) {
-	format := 5
-	j := openIn(t, hostAt(t, &format, hosttest.Ask), ruleSet(1, uploaded("ask", hosttest.Ask, "")))
-	answers := func() (all string) {
+	h := hostWith(t, host.Options{}, hosttest.Ask)
+	answers := func(v words.Version) (all string) {
+		j := openWithWords(t, h, v, uploaded("ask", hosttest.Ask, ""))
 		for _, text := range []string{"کتاب ۱۴۰۳", "Ёлка κόσμος ş", "Größe ™", "PLAIN"} {
 			for _, title := range []string{"folded", "hash", "similar"} {
 				o := one(t, j, titled(title, text), nil)
@@ -93,9 +90,8 @@ func TestHashesSurviveTheUpgrade(t *testing.T) {
 		}
 		return all
 	}
-	before := answers()
-	if format = 6; answers() != before {
-		t.Errorf("before the upgrade:\n%s\nafter:\n%s", before, answers())
+	if before, after := answers(words.V2), answers(words.Newest); after != before {
+		t.Errorf("before the upgrade:\n%s\nafter:\n%s", before, after)
 	}
 }
 
@@ -107,13 +103,8 @@ func TestOldGoldenTestsKeepPassing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	format := 5
-	h := hostAt(t, &format, module)
-	if faults, err := h.Probe(t.Context(), domain.DigestOf(module)); err != nil || faults != nil {
-		t.Errorf("an upload before the upgrade: %+v, %v", faults, err)
-	}
-	format = 6
-	h = hostAt(t, &format, module)
+
+	h := hostWith(t, host.Options{}, module)
 	if err := h.Prepare(t.Context(), ruleSet(1, uploaded("old", module, ""))); err != nil {
 		t.Errorf("a restart after the upgrade: %v", err)
 	}

@@ -149,12 +149,6 @@ func TestLargePackage(t *testing.T) {
 		t.Error("another directory with CRLF gives a different module")
 	}
 
-	upgrading := host.New(nil, host.Options{Format: func() int { return domain.Format8 }})
-	defer upgrading.Close()
-	if _, err := upgrading.Check(build(t, domain.ScriptProject{Script: strings.Repeat(" ", 200_000)})); err == nil {
-		t.Error("a cluster with older nodes accepts a script that they may be unable to start")
-	}
-
 	r := startModule(t, module, "{}")
 	if m, err := r.host.Check(module); err != nil || strings.Join(m.Fields, " ") != "source" {
 		t.Errorf("fields %q, %v", m.Fields, err)

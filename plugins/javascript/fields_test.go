@@ -6,9 +6,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/plugins/host"
 	"ticketing/plugins/javascript"
-	"ticketing/test/testutil/hosttest"
 )
 
 func TestScriptReadsDeclaredFields(t *testing.T) {
@@ -116,29 +114,6 @@ func TestCounterPerTopicGetsAWarning(t *testing.T) {
 			Script: `import { increment } from "ticketing"; export default () => void increment("n", 60, ` + options + `)`})
 		if got := javascript.Warnings(module); len(got) != want {
 			t.Errorf("%s: %q", options, got)
-		}
-	}
-}
-
-func TestTheTopicNeedsFormat10(t *testing.T) {
-	const source = `export default item => ({ detail: item.source })`
-	const topic = `export default item => ({ detail: item.topicId })`
-	for name, c := range map[string]struct {
-		project domain.ScriptProject
-		want    domain.Kind
-	}{
-		"an older field": {domain.ScriptProject{Script: source}, domain.OK},
-		"a new field":    {domain.ScriptProject{Script: topic}, domain.Conflict},
-		"a golden test": {domain.ScriptProject{
-			Script: source,
-			Tests:  `[{"name": "a", "item": {"earlier": [{"category": "help"}]}, "want": {"action": "allow"}}]`,
-		}, domain.Conflict},
-	} {
-		module := build(t, c.project)
-		h := host.New(hosttest.NewSource(module), host.Options{Format: func() int { return domain.Format9 }})
-		t.Cleanup(h.Close)
-		if _, err := h.Check(module); domain.KindOf(err) != c.want {
-			t.Errorf("%s: got %v, want %v", name, err, c.want)
 		}
 	}
 }

@@ -139,35 +139,28 @@ func TestRequestedLimitsPassTestsButNeedAGrant(t *testing.T) {
 	}
 }
 
-// An older node runs the golden tests of every active module too, and grants them only fuel.
-func TestUploadGetsRequestedLimitsIfAllNodesGrantThem(t *testing.T) {
+func TestUploadGetsRequestedLimits(t *testing.T) {
 	const deepStart = deepFunction + "deep(140)\nexport default () => {}"
 	const deepCall = deepFunction + "export default () => { deep(140) }"
 	for _, tc := range []struct {
 		name, script, tests string
-		format              int
-		passes              bool
 	}{
-		{"a deep start", deepStart, oneTest, domain.Format11, true},
-		{"a deep start without tests", deepStart, "", domain.Format10, true},
-		{"a deep start, beside older nodes", deepStart, oneTest, domain.Format10, false},
-		{"a deep call, beside older nodes", deepCall, oneTest, domain.Format10, false},
-		{"a request that no test needs", "export default () => {}", oneTest, domain.Format10, true},
+		{"a deep start", deepStart, oneTest},
+		{"a deep start without tests", deepStart, ""},
+		{"a deep call", deepCall, oneTest},
+		{"a request that no test needs", "export default () => {}", oneTest},
 	} {
 		module := build(t, domain.ScriptProject{
 			Manifest: manifestWith(`"callDepth": 2048`),
 			Script:   tc.script,
 			Tests:    tc.tests,
 		})
-		h := host.New(hosttest.NewSource(module), host.Options{Format: func() int { return tc.format }})
+		h := host.New(hosttest.NewSource(module), host.Options{})
 		t.Cleanup(h.Close)
 
 		faults, err := h.Probe(t.Context(), domain.DigestOf(module))
-		if len(faults) > 0 || (err == nil) != tc.passes {
+		if len(faults) > 0 || err != nil {
 			t.Errorf("%s: %+v, %v", tc.name, faults, err)
-		}
-		if err != nil && (domain.KindOf(err) != domain.Invalid || !strings.Contains(err.Error(), "cluster upgrade")) {
-			t.Errorf("%s: %v", tc.name, err)
 		}
 	}
 }

@@ -239,21 +239,3 @@ func TestConditionsUnknownAccountAge(t *testing.T) {
 		t.Error("a known age does not match")
 	}
 }
-
-// A built-in rule declares the oldest cluster format in which the host accepts its module.
-func TestBuiltinRulesDeclareTheirFormat(t *testing.T) {
-	for format := domain.Format6; format <= domain.Format8; format++ {
-		h := host.New(hosttest.NewSource(), host.Options{Format: func() int { return format }})
-		t.Cleanup(h.Close)
-		for _, b := range rules.Builtin() {
-			if b.Name == rules.PersonalInfo {
-				continue // earlier releases accept the module, but lack its fuel limit and its places
-			}
-
-			_, err := h.Check(b.Module)
-			if refused := domain.KindOf(err) == domain.Conflict; refused != (b.Format > format) {
-				t.Errorf("%s declares format %d, and in format %d: %v", b.Name, b.Format, format, err)
-			}
-		}
-	}
-}

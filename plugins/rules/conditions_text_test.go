@@ -5,13 +5,13 @@ import (
 	"slices"
 	"testing"
 
-	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/host"
 	"ticketing/plugins/rules"
 	"ticketing/test/testutil/hosttest"
 )
 
-// textCases have a leaf each. The texts in fixed match from cluster format 7 on, and those in spared only before it.
+// textCases have a leaf each. The texts in fixed match from words.V4 on, and those in spared only before it.
 var textCases = map[string]struct{ fixed, spared, match, pass []string }{
 	`"text", "op": "matches", "value": "(?m)^buy$"`: {fixed: []string{"a\r\nbuy\r\nb", "a\rbuy\rb"},
 		match: []string{"a\nbuy\nb"}, pass: []string{"a\r\nbuy it"}},
@@ -38,30 +38,28 @@ var textCases = map[string]struct{ fixed, spared, match, pass []string }{
 			`<a href="https://a.com">x</a> a.com`}},
 }
 
-// An upgrade changes how rules read a text, and the decisions from before it still replay.
+// Rules read a text as people do, and a decision from before words.V4 replays with the reading of its time.
 func TestConditionsReadTextAsPeopleDo(t *testing.T) {
-	format := domain.Format6
-	source := hosttest.NewSource(rules.Named("conditions").Module)
-	h := ruleHost{host.New(source, host.Options{Format: func() int { return format }})}
+	h := ruleHost{host.New(hosttest.NewSource(rules.Named("conditions").Module), host.Options{})}
 	t.Cleanup(h.Close)
 	for leaf, tc := range textCases {
-		format = domain.Format6
 		rule := builtinRule("conditions", fmt.Sprintf(`{"rules": [{"name": "r", "when": {"field": %s}}]}`, leaf))
 		j := h.open(t, rule)
-		for _, stage := range []struct {
-			format  int
-			matches []string
-		}{{domain.Format6, tc.spared}, {domain.Format7, tc.fixed}} {
-			for _, text := range slices.Concat(tc.fixed, tc.spared, tc.match, tc.pass) {
-				format = stage.format
-				o := j.Judge(newItem(text), nil).Outcomes[0]
-				if want := slices.Contains(slices.Concat(stage.matches, tc.match), text); o.Catches() != want ||
-					o.Failure != "" {
-					t.Errorf("format %d: %s on %q: %v %s", format, leaf, text, o.Action, o.Failure)
-				}
-				format = domain.Format7
-				if r, err := h.Replay(t.Context(), newItem(text), o, rule.Config, nil); err != nil || !r.SameFuel {
-					t.Errorf("replay of %s on %q: %v, %s", leaf, text, err, r.Note)
+		for _, text := range slices.Concat(tc.fixed, tc.spared, tc.match, tc.pass) {
+			o := j.Judge(newItem(text), nil).Outcomes[0]
+			if o.Catches() != slices.Contains(slices.Concat(tc.fixed, tc.match), text) || o.Failure != "" {
+				t.Errorf("%s on %q: %v %s", leaf, text, o.Action, o.Failure)
+			}
+			if r, err := h.Replay(t.Context(), newItem(text), o, rule.Config, nil); err != nil || !r.SameFuel {
+				t.Errorf("replay of %s on %q: %v, %s", leaf, text, err, r.Note)
+			}
+
+			for v, matches := range map[words.Version][]string{words.V3: tc.spared, words.V4: tc.fixed} {
+				o.Words = uint8(v)
+				r, err := h.Replay(t.Context(), newItem(text), o, rule.Config, nil)
+				want := slices.Contains(slices.Concat(matches, tc.match), text)
+				if err != nil || r.Now.Catches() != want || r.Now.Failure != "" {
+					t.Errorf("version %d: %s on %q: %v %s, %v", v, leaf, text, r.Now.Action, r.Now.Failure, err)
 				}
 			}
 		}

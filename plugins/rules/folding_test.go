@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"ticketing/domain"
+	"ticketing/internal/text/words"
 	"ticketing/plugins/host"
 	"ticketing/plugins/memstate"
 	"ticketing/plugins/rules"
@@ -119,10 +120,9 @@ func TestFoldingMakesNoSiteWellKnown(t *testing.T) {
 	}
 }
 
-func TestFoldingWaitsForTheClusterAndReplays(t *testing.T) {
+func TestReplayFoldsOnlyIfTheDecisionDid(t *testing.T) {
 	spam := rules.Named("spam")
-	format := domain.Format8
-	h := host.New(hosttest.NewSource(spam.Module), host.Options{Format: func() int { return format }})
+	h := host.New(hosttest.NewSource(spam.Module), host.Options{})
 	t.Cleanup(h.Close)
 	j, err := h.Open(t.Context(), domain.RuleSet{Generation: 1,
 		Rules: []domain.Rule{{Name: spam.Name, Active: spam.Digest, Config: spam.Config}}})
@@ -132,16 +132,18 @@ func TestFoldingWaitsForTheClusterAndReplays(t *testing.T) {
 	defer j.Close()
 
 	item := newItem(disguises.Of(airdropScam)["small capitals"])
-	for _, format = range []int{domain.Format8, domain.Format9} {
-		judged := j.Judge(item, memstate.New())
-		o := judged.Outcomes[0]
-		if o.Catches() != (format == domain.Format9) {
-			t.Errorf("format %d: %+v", format, o)
-		}
+	judged := j.Judge(item, memstate.New())
+	o := judged.Outcomes[0]
+	r, err := h.Replay(t.Context(), item, o, spam.Config, judged.Reads[0])
+	if err != nil || !r.SameFuel || !o.Catches() {
+		t.Errorf("replay: %+v, %v", r, err)
+	}
 
-		format = domain.Format9
-		if r, err := h.Replay(t.Context(), item, o, spam.Config, judged.Reads[0]); err != nil || !r.SameFuel {
-			t.Errorf("replay: %+v, %v", r, err)
+	for v, want := range map[words.Version]bool{words.V4: false, words.V5: true} {
+		o.Words = uint8(v)
+		r, err := h.Replay(t.Context(), item, o, spam.Config, judged.Reads[0])
+		if err != nil || r.Now.Catches() != want || r.Now.Failure != "" {
+			t.Errorf("version %d: %+v, %v", v, r, err)
 		}
 	}
 }

@@ -352,42 +352,37 @@ func TestPlaceholder(t *testing.T) {
 	s.close()
 }
 
-// TestSentState: what is sent is the state of when it was begun, while that changes. Of pairs the size is
-// announced, and is what comes.
+// TestSentState: what is sent is the state of when it was begun, while that changes.
 func TestSentState(t *testing.T) {
 	racerun.SkipIfShort(t)
-	for name, tables := range map[string]bool{"tables": true, "pairs": false} {
-		t.Run(name, func(t *testing.T) {
-			s := openSingle(t, storetest.NewDisk(), func(c *Config) { c.Tables = func() bool { return tables } })
-			s.propose(1, 3000)
-			compactNow(t, s.Replica)
-			m, rc, err := s.snaps.Open(s.snaps.current().ID)
-			if err != nil {
-				t.Fatal(err)
-			}
-			s.propose(3001, 3500)
-			stream, err := io.ReadAll(rc)
-			if err != nil || !tables && int64(len(stream)) != m.Size || tables && m.Size != unsized {
-				t.Errorf("%d bytes, announced were %d (%v)", len(stream), m.Size, err)
-			}
-			if err := rc.Close(); err != nil {
-				t.Error(err)
-			}
-			to := learner(t, storetest.NewDisk(), nil)
-			if err := to.install(stream, m.Index); err != nil {
-				t.Fatal(err)
-			}
-			to.expect(3000)
-			to.close()
-			// a reader that gives up in the middle leaves nothing behind
-			_, rc, err = s.snaps.Open(s.snaps.current().ID)
-			if err == nil {
-				_, err = io.CopyN(io.Discard, rc, 10)
-			}
-			if err != nil || rc.Close() != nil {
-				t.Error(err)
-			}
-			s.close()
-		})
+	s := openSingle(t, storetest.NewDisk(), nil)
+	s.propose(1, 3000)
+	compactNow(t, s.Replica)
+	m, rc, err := s.snaps.Open(s.snaps.current().ID)
+	if err != nil {
+		t.Fatal(err)
 	}
+	s.propose(3001, 3500)
+	stream, err := io.ReadAll(rc)
+	if err != nil || m.Size != unsized {
+		t.Errorf("%d bytes, announced were %d (%v)", len(stream), m.Size, err)
+	}
+	if err := rc.Close(); err != nil {
+		t.Error(err)
+	}
+	to := learner(t, storetest.NewDisk(), nil)
+	if err := to.install(stream, m.Index); err != nil {
+		t.Fatal(err)
+	}
+	to.expect(3000)
+	to.close()
+	// a reader that gives up in the middle leaves nothing behind
+	_, rc, err = s.snaps.Open(s.snaps.current().ID)
+	if err == nil {
+		_, err = io.CopyN(io.Discard, rc, 10)
+	}
+	if err != nil || rc.Close() != nil {
+		t.Error(err)
+	}
+	s.close()
 }

@@ -36,10 +36,10 @@ func learner(t *testing.T, fs *storetest.Disk, h *hooks) *single {
 // content is a snapshot's stream with the commands 1 … n, of tables.
 func content(t *testing.T, n uint64) (stream []byte, index uint64) { return contentOf(t, n, true) }
 
-// contentOf is one of tables or of pairs.
+// contentOf is one of tables, or of pairs as releases before format 3 sent and spooled it.
 func contentOf(t *testing.T, n uint64, tables bool) (stream []byte, index uint64) {
 	t.Helper()
-	s := openSingle(t, storetest.NewDisk(), func(c *Config) { c.Tables = func() bool { return tables } })
+	s := openSingle(t, storetest.NewDisk(), nil)
 	defer s.close()
 	s.propose(1, n)
 	compactNow(t, s.Replica)
@@ -48,16 +48,25 @@ func contentOf(t *testing.T, n uint64, tables bool) (stream []byte, index uint64
 		t.Fatal(err)
 	}
 	defer rc.Close()
+
+	if !tables {
+		var b bytes.Buffer
+		if err := WriteCut(&b, s.db, s.cfg.Shard, nil); err != nil {
+			t.Fatal(err)
+		}
+		return b.Bytes(), m.Index
+	}
+
 	if stream, err = io.ReadAll(rc); err != nil {
 		t.Fatal(err)
 	}
-	if (stream[0] == tablesFollow) != tables { // an older node could not read it
+	if stream[0] != tablesFollow {
 		t.Fatalf("the stream begins with %d", stream[0])
 	}
 	return stream, m.Index
 }
 
-// forms are what a snapshot may be sent as.
+// forms are what a snapshot may arrive as.
 var forms = map[string]bool{"tables": true, "pairs": false}
 
 // receive plays what raft does with a received snapshot up to the sink's Close.

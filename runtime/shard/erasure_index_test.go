@@ -61,9 +61,7 @@ type indexWorld struct {
 const testAuthors, testItems = 6, 8
 
 func newIndexWorld(t *testing.T, seed uint64) indexWorld {
-	w := indexWorld{start(t, vfs.NewMem(), nil, erasable, tally(nil)), rand.New(rand.NewPCG(seed, 1))}
-	w.format.Store(domain.Format6)
-	return w
+	return indexWorld{start(t, vfs.NewMem(), nil, erasable, tally(nil)), rand.New(rand.NewPCG(seed, 1))}
 }
 
 func testText(author, item int) domain.OutsideText {
@@ -166,7 +164,6 @@ func (w indexWorld) together(requests ...*Request) (last Reply) {
 }
 
 func (w indexWorld) finishBackfill() {
-	w.format.Store(domain.Format7)
 	for w.together(w.backfillStep()).Value.(bool) {
 	}
 }
@@ -230,8 +227,8 @@ func (w indexWorld) trimSome() *Request {
 	return &Request{Cmd: &trimTo{m.First + w.rand.Uint64N((m.Head+1-m.First)/8+1)}}
 }
 
-// randomBatch mixes writes, erasures, expiry and the backfill.
-func (w indexWorld) randomBatch() {
+// randomBatch mixes writes, erasures, expiry and, if backfill is set, steps of the backfill.
+func (w indexWorld) randomBatch(backfill bool) {
 	var requests []*Request
 	for range 1 + w.rand.IntN(12) {
 		switch n := w.rand.IntN(40); {
@@ -241,7 +238,7 @@ func (w indexWorld) randomBatch() {
 			requests = append(requests, w.erase(new(w.text()).Erasure()))
 		case n == 3:
 			requests = append(requests, w.trimSome())
-		case n < 6 && w.format.Load() == domain.Format7:
+		case n < 6 && backfill:
 			requests = append(requests, w.backfillStep())
 		default:
 			requests = append(requests, w.write())
@@ -258,22 +255,20 @@ func TestErasureIndexMatchesTheScan(t *testing.T) {
 			w := newIndexWorld(t, seed)
 			w.emit(3 * backfillRecords / 2)
 			for range 30 {
-				w.randomBatch()
+				w.randomBatch(false)
 			}
 			if rows := w.keys("notes", store.KindErasureIndex); rows > 0 {
-				t.Fatalf("%d index rows in format 6", rows)
+				t.Fatalf("%d index rows before the backfill", rows)
 			}
-			w.format.Store(domain.Format7)
 			for range 3 {
 				for range 5 {
-					w.randomBatch()
+					w.randomBatch(true)
 				}
 				w.wantSameAsScan()
 			}
 			w.finishBackfill()
-			for i := range 60 {
-				w.format.Store(int64(domain.Format6 + i%2)) // a new leader may not know the format yet
-				w.randomBatch()
+			for range 60 {
+				w.randomBatch(true)
 			}
 			w.wantSameAsScan()
 			w.together(&Request{Cmd: &trimTo{w.actors["notes"].cfg.Machine.Meta().First + 1}}, w.write())

@@ -167,7 +167,6 @@ type world struct {
 	log    lines
 	silent atomic.Bool  // makes every poll fail with ErrNoLog
 	now    atomic.Int64 // Unix milliseconds
-	format atomic.Int64 // cluster format
 	cancel context.CancelFunc
 	done   sync.WaitGroup
 }
@@ -226,7 +225,7 @@ func (w *world) spawn(ctx context.Context, id store.ShardID, spec func() Spec, f
 		l = wrap(name, r)
 	}
 	a := NewActor(Config{Shard: id, Shards: 1, Log: l, Machine: m, Spec: spec, Source: w, Consumers: w.consumers(name),
-		CommitDelay: commitDelay, Retention: time.Hour, Format: func() int { return int(w.format.Load()) },
+		CommitDelay: commitDelay, Retention: time.Hour,
 		MaxQueue: 64, Now: func() time.Time { return time.UnixMilli(w.now.Load()) }, ManualTidy: true,
 		Fatal: fatal, Logger: log})
 	box := &mailbox{wake: make(chan struct{}, 1)}

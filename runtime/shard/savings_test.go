@@ -72,8 +72,7 @@ func TestEventsWithoutEffectShareAnEntry(t *testing.T) {
 	})
 }
 
-// Invariant 3 where the item answers: also for a leader that has not heard of the format yet. Keys of clients, and all
-// commands while an older program may lead next, have their records.
+// Invariant 3 where the item answers. Commands with a client's key have their records.
 func TestCreationOnce(t *testing.T) {
 	creating := func() Spec {
 		spec := notes()
@@ -89,22 +88,18 @@ func TestCreationOnce(t *testing.T) {
 	}
 	w := start(t, vfs.NewMem(), nil, creating)
 	for i, tc := range []struct {
-		text, key   string
-		first, then int64 // formats
-		recorded    bool
+		text, key string
+		recorded  bool
 	}{
-		{"unique", "", evidentFormat, evidentFormat, false},
-		{"unique", "", evidentFormat, evidentFormat - 1, false},
-		{"unique", "", evidentFormat - 1, evidentFormat, true},
-		{"unique", "a client's", evidentFormat, evidentFormat, true},
-		{"another", "", evidentFormat, evidentFormat, true},
+		{"unique", "", false},
+		{"unique", "a client's", true},
+		{"another", "", true},
 	} {
 		c := w.set(byte(i), tc.text)
 		if tc.key != "" {
 			c.Meta.ID = domain.KeyCommandID(c.ID, "set", tc.key)
 		}
-		for _, format := range []int64{tc.first, tc.then} {
-			w.format.Store(format)
+		for range 2 {
 			if r := w.ask("notes", opSet, c); r.Err != nil || r.Value != 1 || w.count("notes", byte(i)) != 1 {
 				t.Errorf("%+v: %+v", tc, r)
 			}

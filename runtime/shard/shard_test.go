@@ -772,7 +772,7 @@ func TestEntriesCarryTheFormat(t *testing.T) {
 		}))
 		return s
 	})
-	if r := w.ask("notes", 90, w.set(1, "")); r.Err != nil || seen.Load() != domain.FirstFormat {
+	if r := w.ask("notes", 90, w.set(1, "")); r.Err != nil || seen.Load() != domain.FloorFormat {
 		t.Errorf("%v; without a word about it the format is %d", r.Err, seen.Load())
 	}
 	w.actors["notes"].cfg.Format = func() int { return newer }

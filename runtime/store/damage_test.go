@@ -4,7 +4,6 @@ import (
 	"errors"
 	"io"
 	"maps"
-	"os"
 	"slices"
 	"strings"
 	"syscall"
@@ -159,29 +158,6 @@ func TestDamagedRebuildableDatabaseIsEmptied(t *testing.T) {
 		}
 		set(t, n.State("posts"), AppliedKey(1), 8, pebble.NoSync)
 		closeNode(t, n)
-	}
-}
-
-func TestDamagedScratchDiscardsItsOriginal(t *testing.T) {
-	o := closedStore(t)
-	flipBit(t, o.FS, newestFile(t, o.FS, "posts", ".sst"))
-	o.Services = []string{"comments"}
-	o.Fatal = func(error) {}
-
-	n := open(t, o)
-	scratch, err := n.Scratch("posts")
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, _ = Uint64(scratch.DB, AppliedKey(1))
-	if err := scratch.Close(); err != nil {
-		t.Fatal(err)
-	}
-	closeNode(t, n)
-
-	closeNode(t, open(t, o))
-	if _, err := o.FS.Stat("data/posts"); !errors.Is(err, os.ErrNotExist) {
-		t.Errorf("the original remains: %v", err)
 	}
 }
 

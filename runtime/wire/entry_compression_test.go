@@ -6,32 +6,28 @@ import (
 	"errors"
 	"math/rand/v2"
 	"testing"
-
-	"ticketing/domain"
 )
 
-func entryOf(format int, value []byte) []byte {
-	return AppendOps(AppendEntryHeader(nil, EntryHeader{Format: format}), AppendSet(nil, 2, []byte("k"), value))
+func entryOf(value []byte) []byte {
+	return AppendOps(AppendEntryHeader(nil, EntryHeader{}), AppendSet(nil, 2, []byte("k"), value))
 }
 
-func TestEntriesAreCompressedFromFormat6(t *testing.T) {
+func TestEntriesAreCompressed(t *testing.T) {
 	text, noise := bytes.Repeat([]byte("word "), 1000), make([]byte, 5000)
 	_, _ = rand.NewChaCha8([32]byte{1}).Read(noise)
 	var r EntryReader // reused, as by a replica
 	for _, tc := range []struct {
 		name       string
-		format     int
 		value      []byte
 		compressed bool
 	}{
-		{"text", domain.Format6, text, true},
-		{"shorter text", domain.Format6, text[2:1000], true},
-		{"before the upgrade", domain.Format6 - 1, text, false},
-		{"incompressible", domain.Format6, noise, false},
-		{"too small", domain.Format6, text[:100], false},
-		{"too large", domain.Format6, make([]byte, maxCompressed), false},
+		{"text", text, true},
+		{"shorter text", text[2:1000], true},
+		{"incompressible", noise, false},
+		{"too small", text[:100], false},
+		{"too large", make([]byte, maxCompressed), false},
 	} {
-		entry := entryOf(tc.format, tc.value)
+		entry := entryOf(tc.value)
 		if got := len(entry) < len(tc.value); got != tc.compressed {
 			t.Errorf("%s: %d bytes became %d", tc.name, len(tc.value), len(entry))
 		}
@@ -48,10 +44,9 @@ func TestEntriesAreCompressedFromFormat6(t *testing.T) {
 }
 
 func TestDamagedCompressedEntry(t *testing.T) {
-	entry := entryOf(domain.Format6, bytes.Repeat([]byte("word "), 1000))
-	header := AppendEntryHeader(nil, EntryHeader{Format: domain.Format6})
+	entry := entryOf(bytes.Repeat([]byte("word "), 1000))
+	header := AppendEntryHeader(nil, EntryHeader{})
 	damaged := [][]byte{
-		append([]byte{domain.Format6 - 1}, entry[1:]...),
 		binary.AppendUvarint(append(header, opCompressed), 1<<31),
 	}
 	for n := len(header) + 1; n < len(entry); n++ {

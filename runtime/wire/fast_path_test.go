@@ -71,7 +71,7 @@ func TestEmptyValuesWithNonzeroMemory(t *testing.T) {
 func TestEntryReaderReusesItsBuffer(t *testing.T) {
 	entry := func(size int) []byte {
 		ops := AppendSet(nil, 1, []byte("key"), bytes.Repeat([]byte("x"), size))
-		return AppendOps(AppendEntryHeader(nil, EntryHeader{Format: domain.Format8}), ops)
+		return AppendOps(AppendEntryHeader(nil, EntryHeader{}), ops)
 	}
 	entries := [][]byte{entry(4000), entry(1000)}
 

@@ -101,7 +101,7 @@ func TestOldBytes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := AppendEntryHeader(nil, EntryHeader{Base: 1 << 40, Time: 1_700_000_000_000, Head: 77, Events: 2})
+	want := AppendEntryHeader(nil, EntryHeader{Base: 1 << 40, Time: 1_700_000_000_000, Head: 77, Events: 2, Format: 1})
 	want = AppendDelete(AppendSet(want, 2, []byte("k"), []byte("v")), 3, []byte("gone"))
 	if err := readAll(entry); err != nil || Formats().Oldest == 1 && !bytes.Equal(entry, want) {
 		t.Errorf("%v; today it is %x", err, want)

@@ -219,7 +219,7 @@ func readAll(b []byte) error {
 func FuzzEntry(f *testing.F) {
 	f.Add(AppendSet(AppendEntryHeader(nil, EntryHeader{Base: 1, Head: 2, Events: 1}), 2, []byte("k"), []byte("v")))
 	f.Add([]byte{1})
-	f.Add(entryOf(domain.Format6, make([]byte, 1000)))
+	f.Add(entryOf(make([]byte, 1000)))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		if err := readAll(b); err != nil && !errors.Is(err, ErrEntry) {
 			t.Errorf("%v", err)

@@ -157,7 +157,7 @@ func TestUpgradeKeepsWhatItCannotConvert(t *testing.T) {
 	}
 }
 
-func TestOnlyNewPropertiesOfTestsNeedFormat9(t *testing.T) {
+func TestNewerPropertiesOfTests(t *testing.T) {
 	for item, want := range map[string]bool{
 		`{"tags": ["a"], "author": {"name": "Ann"}, "images": [{}], "linked": {}}`: false,
 
@@ -168,7 +168,7 @@ func TestOnlyNewPropertiesOfTestsNeedFormat9(t *testing.T) {
 		`{"images": [{"pdq": "` + strings.Repeat("a", 64) + `"}]}`: true,
 	} {
 		c, err := conditions.Parse([]byte(with(`"tests": [{"item": ` + item + `}]`)))
-		if err != nil || c.NeedsFormat9() != want {
+		if err != nil || c.Rules[0].Tests[0].HasNewerProperties() != want {
 			t.Errorf("%s: want %v; error %v", item, want, err)
 		}
 	}

@@ -24,12 +24,9 @@ func TestEffectsAreValidated(t *testing.T) {
 		watch + `, "when": {"not": ` + watched + `}`:             "",
 		`"when": ` + strings.Replace(watched, "watch", "a b", 1): "rules[0].when.value",
 	} {
-		c, err := conditions.Parse([]byte(`{"rules": [{"name": "r", ` + rule + `}]}`))
+		_, err := conditions.Parse([]byte(`{"rules": [{"name": "r", ` + rule + `}]}`))
 		if (err == nil) != (want == "") || !strings.Contains(fmt.Sprint(err), want) {
 			t.Errorf("%s: got %v, want %q", rule, err, want)
-		}
-		if err == nil && !c.NeedsFormat9() {
-			t.Errorf("%s: an earlier release would get this rule", rule)
 		}
 	}
 }

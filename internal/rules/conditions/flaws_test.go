@@ -173,21 +173,6 @@ func TestEarlierFlawsBlockNothing(t *testing.T) {
 	}
 }
 
-func TestNeedsFormat7(t *testing.T) {
-	for config, want := range map[string]bool{
-		when(matches("text", `(a?){221}`)): false, when(matches("text", `[(?#)]`)): false, complete: false,
-		when(matches("text", `(a?){222}`)): true, when(matches("text", `a(?#b)`)): true,
-		when(is(`author.id equals "a"`)):                         true,
-		when(matches("text", "["+strings.Repeat("a", 1023)+"]")): true,
-		when(is(`text matches [` + repeat(`"a"`, 65) + `]`)):     true,
-		with(`"tests":[{"item":{"author":{"handle":"ann"}}}]`):   true,
-	} {
-		if got := parsed(t, config).NeedsFormat7(); got != want {
-			t.Errorf("%.100s: got %v", config, got)
-		}
-	}
-}
-
 // checkPatternVerdict compares what is said about a pattern with package regexp, on all short texts.
 func checkPatternVerdict(t *testing.T, pattern string) (refused bool) {
 	c := &conditions.Config{Rules: []conditions.Rule{{Name: "r",

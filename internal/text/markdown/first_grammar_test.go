@@ -41,14 +41,6 @@ func TestQuotesFindTheirSourceInBothGrammars(t *testing.T) {
 	}
 }
 
-func TestQuotesDependOnRelease(t *testing.T) {
-	for source, want := range map[string]bool{"> a\n---\nb": true, "> a\n\n---\nb": false, "1. > a\n1. b": false} {
-		if QuotesDependOnRelease(source) != want {
-			t.Errorf("%q: want %v", source, want)
-		}
-	}
-}
-
 func FuzzGrammarFilter(f *testing.F) {
 	r := rand.New(rand.NewPCG(5, 0))
 	for range 200 {

@@ -1,7 +1,6 @@
 package words
 
 import (
-	"bytes"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -108,9 +107,6 @@ func TestLongListInManyAlphabets(t *testing.T) {
 	}
 
 	f := mustBuild(t, l, 1)
-	if !f.NeedsFormat10() {
-		t.Error("earlier releases refuse this list")
-	}
 	for _, i := range []int{0, 77_777, n - 1} {
 		got, _ := allMatches(f, fmt.Sprintf("see %s, not %s", entry(i), entry(n+i)))
 		if want := []Match{{0, int32(i), 4, 11}}; !slices.Equal(got, want) {
@@ -140,12 +136,5 @@ func TestSubstringsMissNothing(t *testing.T) {
 				t.Fatalf("%q in %q: got %v", sought, text, !want)
 			}
 		}
-	}
-}
-
-func TestCountBranches(t *testing.T) {
-	all := bytes.Fields([]byte("tea to ten tea ted in inn i innate inner a"))
-	if got := countBranches(all); got != 4 {
-		t.Errorf("got %d, want the root, t, te and inn", got)
 	}
 }

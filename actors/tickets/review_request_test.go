@@ -7,10 +7,8 @@ import (
 	"ticketing/runtime/shard"
 )
 
-// The node that leads a tickets shard can hear of an upgrade later than the one that decided.
-func TestReviewIsQueuedBeforeTheShardKnowsTheFormat(t *testing.T) {
+func TestApprovalWithAReviewIsQueued(t *testing.T) {
 	d := newHarness(t)
-	d.format.Store(domain.Format6 - 1)
 	decision := domain.Decision{ID: domain.NewID(0, d.at, 1), Kind: domain.KindPost, Subject: domain.NewID(0, d.at, 2),
 		Rev: 1, Author: domain.NewID(0, d.at, 3), Status: domain.Approved, Review: true}
 	d.decided(decision)
