@@ -186,8 +186,8 @@ func TestAppealLive(t *testing.T) {
 	bob.must(t, 404, "POST", "/api/tickets", map[string]string{"kind": "appeal", "commentId": held, "text": "I liked it."})
 	hears.close()
 	before = hears.last
-	appeal := ada.must(t, 201, "POST", work+"/appeal", map[string]string{"text": "It was not that bad."}).str("id")
-	ada.must(t, 409, "POST", work+"/appeal", map[string]string{"text": "Really."})
+	appeal := ada.must(t, 201, "POST", "/api/tickets",
+		map[string]string{"kind": "appeal", "commentId": held, "text": "It was not that bad."}).str("id")
 	ada.must(t, 409, "POST", "/api/tickets", map[string]string{"kind": "appeal", "commentId": held, "text": "Really."})
 	wait(t, "query knows of the appeal", func() bool {
 		return len(max.must(t, 200, "GET", "/api/tickets?kind=appeal&state=open", nil).items()) == 1

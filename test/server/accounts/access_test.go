@@ -129,10 +129,9 @@ var routeParameter = regexp.MustCompile(`\{[a-z]+\}`)
 
 // accessBodies are for handlers that check the space only if the body is valid.
 var accessBodies = map[string]string{
-	"POST /api/tickets":             `{"kind":"support","text":"Help?"}`,
-	"POST /api/tickets/{id}/notes":  `{"text":"So?"}`,
-	"POST /api/tickets/{id}/appeal": `{"text":"So?"}`,
-	"PUT /api/embed/settings":       `{"origins":["https://chess.example"]}`, // keeps op-widget's token valid
+	"POST /api/tickets":            `{"kind":"support","text":"Help?"}`,
+	"POST /api/tickets/{id}/notes": `{"text":"So?"}`,
+	"PUT /api/embed/settings":      `{"origins":["https://chess.example"]}`, // keeps op-widget's token valid
 }
 
 // try returns the status with which a route refuses a caller, or "in".

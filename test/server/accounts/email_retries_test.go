@@ -47,6 +47,8 @@ type anonymousKeys struct{ gateway.Keys }
 
 func (anonymousKeys) Secret() []byte { return make([]byte, 32) }
 
+func (anonymousKeys) RestoredKey(domain.DurableKey) []byte { return nil }
+
 // otherGateway serves anonymous requests from the same shards, as a second node would.
 func otherGateway(s *testserver.Site, services gateway.Services) (other *testserver.Site, stop func()) {
 	cfg := gateway.Config{Dev: true, Now: s.Now, PublicURL: s.URL}

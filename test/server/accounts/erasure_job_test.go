@@ -18,7 +18,7 @@ import (
 func interruptErasure(s *testserver.Site, account domain.ID) {
 	control := s.Node.Services().Imports.(jobs.Store)
 	for range domain.MaxJobAttempts {
-		guard := jobs.New("n1", func() jobs.Store { return control }, slog.New(slog.DiscardHandler))
+		guard := jobs.New("n1", control, slog.New(slog.DiscardHandler))
 		die := func(func(uint64)) error {
 			runtime.Goexit()
 			return nil

@@ -21,7 +21,7 @@ func TestForms(t *testing.T) {
 		assert.Contains(t, page, r.Body, text)
 	}
 
-	const members, settings, rules = "/spaces/chess/members", "/spaces/chess/settings", "/spaces/chess/rules"
+	const members, settings = "/spaces/chess/members", "/spaces/chess/settings"
 	send(members, "email=eve@example.org", 400, "eve@example.org")
 	send(members, "email=ada@example.org&role=moderator", 303, "")
 	assert.Equal(t, "role", must(ada.Space(s.Ctx, "chess")).Role, "moderator")
@@ -42,15 +42,16 @@ func TestForms(t *testing.T) {
 	assert.Equal(t, "the excluded rules", now.Without, nil)
 	assert.Equal(t, "the fuel limit", now.FuelPerSecond, 0)
 
-	rule := "rule=blocklist&digest=" + must(s.Operator.Rule(s.Ctx, "blocklist")).Active
-	send(rules, rule+"&do=add", 303, "")
-	send(rules, rule+`&version=1&onFailure=hold&config={"patzer"`, 400, "patzer")
-	send(rules, rule+`&version=1&onFailure=hold&config={"match":[{"action":"hold","words":["patzer"]}]}`, 303, "")
-	for _, step := range [][2]string{{"retire", "allow"}, {"add", "hold"}} {
-		send(rules, rule+"&do="+step[0], 303, "")
-		verdict := must(ola.Judge(s.Ctx, "chess", testserver.Item(step[0], "A patzer moves.")))
-		assert.Equal(t, step[0], verdict.Action, step[1])
+	const rule, retire = "/plugins/blocklist/rule?space=chess", "/plugins/blocklist/change/retire?space=chess"
+	form := "version=0&onFailure=hold&scope=post&scope=comment&active=" + must(s.Operator.Rule(s.Ctx, "blocklist")).Active
+	judge := func(id string) string {
+		return must(ola.Judge(s.Ctx, "chess", testserver.Item(id, "A patzer moves."))).Action
 	}
+	send(rule, form+`&config={"patzer"`, 400, "patzer")
+	send(rule, form+`&config={"match":[{"action":"hold","words":["patzer"]}]}`, 303, "")
+	assert.Equal(t, "with the rule", judge("1"), "hold")
+	send(retire, "version=1", 303, "")
+	assert.Equal(t, "without the rule", judge("2"), "allow")
 
 	send("/programs/keys?space=chess", "name=Administrator&scope=write", 400, "")
 	send("/programs/keys?space=chess", "name=Clock&scope=write", 200, "tkt_")

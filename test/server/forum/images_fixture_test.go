@@ -48,8 +48,7 @@ func uploadPhoto(s *testserver.Site, c *client.Client, seed int) client.Attachme
 func (f *imageFixture) attach(c *client.Client, images ...client.AttachmentRef) client.Comment {
 	s := f.site
 	s.T.Helper()
-	comment := client.NewComment{Post: f.post, Images: images}
-	return decidedComment(s, must(c.CreateComment(s.Ctx, "", comment /*FIX*/)))
+	return decidedComment(s, must(c.CreateComment(s.Ctx, "", f.post, domain.ID{}, "", client.WithImages(images...))))
 }
 
 // decidedComment reads a comment again, and checks that the rules have run on it.

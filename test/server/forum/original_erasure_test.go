@@ -80,8 +80,8 @@ func TestModeratorErasesTheOriginalOfAnEarlierCorrection(t *testing.T) {
 	f := newImageFixture(s)
 	kept := uploadPhoto(s, f.ann.Client, 1)
 	dropped := uploadPhoto(s, f.ann.Client, 2)
-	written := client.NewComment{Post: f.post, Text: originalText, Images: []client.AttachmentRef{kept, dropped}}
-	m := decidedComment(s, must(f.ann.CreateComment(s.Ctx, "", written /*FIX*/)))
+	written := must(f.ann.CreateComment(s.Ctx, "", f.post, domain.ID{}, originalText, client.WithImages(kept, dropped)))
+	m := decidedComment(s, written)
 	approveComment(s, m)
 
 	// A removal copies the text and quotes it in its reason.

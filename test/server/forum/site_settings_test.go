@@ -49,14 +49,12 @@ func TestSiteStory(t *testing.T) {
 		"announcement": {"Closed on Sunday, see https://example.org/why."},
 		"days":         {"3"},
 		"rules":        {"Be kind.\n\nReally."},
-		"reasons":      {"Too fast.\n\n Too slow. \n"},
 	}
 	staleTab := b.Get("/site")
 	b.Submit(b.Get("/site"), "/site", form).WantRedirect()
 	s.Get("", "/signup").Lacks("/privacy").
 		Want(200, "· Elbe &lt;Cyclists&gt;</title>", `<a href="https://example.org/why" `, `href="/rules"`)
 	s.Get("", "/rules").Want(200, "Be kind.\n\nReally.")
-	s.Get("", "/api/site").Want(200, `"reasons":["Too fast.","Too slow."]`)
 	b.Submit(staleTab, "/site", url.Values{"name": {"Another"}}).Want(412, `value="Another"`)
 
 	s.Advance(3*24*time.Hour + time.Second)
@@ -70,11 +68,11 @@ func TestUsualReasonsComeBack(t *testing.T) {
 	t.Parallel()
 	s, b := startWithRemoteSettings(t)
 
-	b.Submit(b.Get("/site"), "/site", url.Values{"reasons": {"Too fast."}}).WantRedirect()
-	b.Submit(b.Get("/site"), "/site", url.Values{"reasons": {""}}).WantRedirect()
+	s.Do(s.Operator.Token(), "PATCH", "/api/site", `{"reasons":["Too fast."]}`).Want(200, `"reasons":["Too fast."]`)
+	s.Do(s.Operator.Token(), "PATCH", "/api/site", `{"reasons":[]}`).Want(200)
 	b.Get("/api/site").Want(200, "This is advertising.")
 
-	// The API clears a list too.
+	// Other lists can be cleared too.
 	op := s.Operator.Token()
 	s.Do(op, "PATCH", "/api/site", `{"refusedDomains":["trash.example"]}`).Want(200, "trash.example")
 	s.Do(op, "PATCH", "/api/site", `{"refusedDomains":[]}`).Want(200).Lacks("trash.example")

@@ -31,7 +31,7 @@ func TestStoryThreadPage(t *testing.T) {
 	s.Get("", path).Want(200, "How much shade", ">Moderator<")
 	reply := must(ada.CreateComment(s.Ctx, "", post.ID, question.ID, "Most of the day."))
 	s.Get(bob.Token(), "/").Want(200, "2 unread", "?comment="+question.ID.String())
-	s.Get(bob.Token(), path+"?background=1").Want(200, `id="unread"`) // a hidden tab marks nothing as read
+	s.Get(bob.Token(), path, "User-Agent", "Mozilla/5.0").Want(200, `id="unread"`) // a browser marks what it has shown
 	s.Get(bob.Token(), path).Want(200, `id="unread"`, ">Author<", "1 reply")
 	s.Get("", path+"?comment="+reply.ID.String()).Want(200, `id="c-`+reply.ID.String()+`" tabindex="-1" autofocus`)
 

@@ -22,7 +22,6 @@ func callAccount(t *testing.T, s *testserver.Site) {
 	me := must(ann.Me(s.Ctx))
 	assert.Equal(t, "the ID", me.ID, created.ID)
 	assert.Equal(t, "the name", me.Name, "Ann")
-	assert.Equal(t, "the current user", must(ann.CurrentUser(s.Ctx)).ID, created.ID)
 	must(ann.SetName(s.Ctx, "Anna"))
 	must(ann.CSRFToken(s.Ctx))
 	must(ann.Export(s.Ctx))

@@ -50,7 +50,7 @@ func callAppeals(t *testing.T, s *testserver.Site) {
 	s.Decide(held.Subject, "reject", "It is spam.")
 	assert.Equal(t, "decisions", len(must(abe.Decisions(s.Ctx, held.Subject))), 2)
 	must(abe.Statement(s.Ctx, s.LastDecision(held.Subject).ID))
-	must(abe.AppealTicket(s.Ctx, held.ID, "It is not."))
+	must(abe.Appeal(s.Ctx, domain.KindPost, held.Subject, "It is not."))
 
 	post := s.Post(abe, "", "My shop").ID
 	must(s.Operator.RemovePost(s.Ctx, post, "*", "No advertising."))

@@ -15,7 +15,7 @@ import (
 
 // operationsForBrowsers are the operations that the Go client has no use for.
 var operationsForBrowsers = []string{
-	"createWidgetToken", "getChallenge", "getEmbedThreadWithToken", "getGuestChallenge", "listPosts",
+	"createWidgetToken", "getChallenge", "getEmbedThreadWithToken", "getGuestChallenge",
 	"previewEmbedComment", "signIn",
 }
 

@@ -106,7 +106,7 @@ func (f *exampleFixture) prepareModeration(operation string) {
 		f.role = routetable.Moderator
 	case "releaseTicket":
 		must(f.moderator.Claim(s.Ctx, f.id(exampleTicket)))
-	case "appealTicket", "undoDecision", "getStatement":
+	case "undoDecision", "getStatement":
 		must(f.moderator.Decide(s.Ctx, f.id(exampleTicket), "", "reject", "No advertising."))
 	case "markLinkedAuthor":
 		f.replace(exampleTicket, banEvasionTicket(s, f.author()).String())

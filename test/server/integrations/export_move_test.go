@@ -151,7 +151,7 @@ func TestMoveKeepsDecisionsAboutPeople(t *testing.T) {
 
 	t.Run("version 1", func(t *testing.T) {
 		from := from.For(t)
-		text := from.Get(from.Operator.Token(), "/api/export", "User-Agent", "ticketing CLI").Body
+		text := from.Get(from.Operator.Token(), "/api/export?version=1").Body
 		assert.Contains(t, "version 1", text, `"version":1,`, "The moderator's words", `"type":"end"`)
 		assert.Lacks(t, "version 1", text, "sanction", "grounds", "restrictions", "moderatorEdit", "preferences",
 			"policies")

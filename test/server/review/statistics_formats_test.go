@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/domain"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/testserver"
 )
@@ -22,7 +23,7 @@ func TestStatisticsStory(t *testing.T) {
 	s.Post(ann, "", "Hello")
 	held := holdComments(s, ann, 5)[0]
 	s.Decide(held.Subject, "reject", "No.")
-	appeal := must(ann.AppealTicket(s.Ctx, held.ID, "Look again."))
+	appeal := must(ann.Appeal(s.Ctx, domain.KindComment, held.Subject, "Look again."))
 	must(mod.Decide(s.Ctx, appeal.ID, "*", "approve", ""))
 
 	s.Get(mod.Token(), "/api/statistics?by=day").Want(200, `"appealsWon":1`, `"halfWithin":900`)

@@ -71,7 +71,7 @@ func TestTicketWork(t *testing.T) {
 	for _, action := range []string{"claim", "release", "escalate", "decide"} {
 		s.Do(ann.Token(), "POST", path+"/"+action, `{"text":"x"}`).Want(403)
 	}
-	for _, action := range []string{"claim", "release", "notes", "escalate", "appeal"} {
+	for _, action := range []string{"claim", "release", "notes", "escalate"} {
 		s.Do("", "POST", path+"/"+action, `{"text":"x"}`).Want(401)
 		s.Do(mia.Token(), "POST", "/api/tickets/nonsense/"+action, `{"text":"x"}`).Want(404)
 	}
@@ -111,7 +111,7 @@ func TestAppealRoutes(t *testing.T) {
 	ann, bob := s.Member("ann"), s.Member("bob")
 	post := s.Post(ann, "", "A title")
 	comment := s.Comment(ann, post.ID, "A text.")
-	report := must(bob.Report(s.Ctx, domain.KindComment, comment.ID, "Rude."))
+	must(bob.Report(s.Ctx, domain.KindComment, comment.ID, "Rude."))
 	appeal := func(by testserver.Member, id domain.ID, idFields ...string) browser.Response {
 		body := map[string]any{"kind": "appeal", "text": "Look again."}
 		for _, field := range idFields {
@@ -132,12 +132,9 @@ func TestAppealRoutes(t *testing.T) {
 
 	held := holdComments(s, ann, 1)[0]
 	s.Decide(held.Subject, "reject", "No.")
-	appealOf := func(ticket client.Ticket) string { return "/api/tickets/" + ticket.ID.String() + "/appeal" }
-	s.Do(bob.Token(), "POST", appealOf(held), `{"text":"x"}`).Want(404)
-	s.Do(ann.Token(), "POST", appealOf(held), `{"text":" "}`).Want(400)
-	s.Do(ann.Token(), "POST", appealOf(held), `{"text":"Look again."}`).Want(201)
-	s.Do(ann.Token(), "POST", appealOf(report), `{"text":"x"}`).Want(404) // a report is hidden from the author
-	s.Do(ann.Token(), "POST", appealOf(must(ann.Ask(s.Ctx, "Help."))), `{"text":"x"}`).Want(409)
+	s.Do(ann.Token(), "POST", "/api/tickets", `{"kind":"appeal","commentId":"`+held.Subject.String()+`","text":" "}`).
+		Want(400)
+	appeal(ann, held.Subject, "commentId").Want(201)
 
 	must(s.Operator.RemovePost(s.Ctx, post.ID, "*", "No."))
 	appeal(ann, post.ID, "postId").Want(201)

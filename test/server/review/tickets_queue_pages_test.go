@@ -64,7 +64,7 @@ func TestOwnCasesHaveNoButtons(t *testing.T) {
 	s.RenewSessions(mia)
 	held := holdComments(s, ann, 1)[0]
 	must(mia.Decide(s.Ctx, held.ID, "*", "reject", ""))
-	appeal := must(ann.AppealTicket(s.Ctx, held.ID, "Look again."))
+	appeal := must(ann.Appeal(s.Ctx, domain.KindComment, held.Subject, "Look again."))
 
 	const button = `value="reject" class="reject" data-key="r"`
 	for id, why := range map[domain.ID]string{own.ID: "review your own content",

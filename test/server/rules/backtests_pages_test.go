@@ -57,14 +57,11 @@ func TestBacktestLabelsAreChecked(t *testing.T) {
 	assert.Equal(t, "the backtests", must(s.Operator.Backtests(s.Ctx, 10)), nil)
 }
 
-// backtest submits all fields of the rule's form with a labels file, as the page of release 1b88f14d did.
-func (f *pluginFixture) backtest(filename, file string, fields ...string) browser.Response {
+// backtest submits the form with a labels file.
+func (f *pluginFixture) backtest(filename, file string) browser.Response {
 	f.site.T.Helper()
-	fields = append(fields, "csrf_token", f.csrfToken(), "idempotency_key", rand.Text(), "version", f.version(),
-		"active", f.second, "config", `{"max": 7}`, "onFailure", "allow", "scope", "post", "older", "1")
-	for _, name := range domain.LimitNames() {
-		fields = append(fields, "limits."+name, "")
-	}
+	fields := []string{"csrf_token", f.csrfToken(), "idempotency_key", rand.Text(), "active", f.second,
+		"config", `{"max": 7}`}
 	body, contentType := testserver.Multipart(filename, []byte(file), fields...)
 	return f.browser.Do("POST", "/plugins/house/backtest?version="+f.second, body, "Content-Type", contentType)
 }
@@ -102,7 +99,7 @@ func TestBacktestFormTakesLabels(t *testing.T) {
 		}},
 		{"", "", domain.Labels{}},
 	} {
-		next := f.backtest(tc.name, tc.file, "scope", "comment").Want(303).Location()
+		next := f.backtest(tc.name, tc.file).Want(303).Location()
 		assert.Contains(t, "the next page", next, "/plugins/backtests/")
 
 		got := spy.latest.Load()
@@ -112,7 +109,7 @@ func TestBacktestFormTakesLabels(t *testing.T) {
 	}
 }
 
-// An error in the labels file is shown beside its field, and the rest of the form keeps its input.
+// An error in the labels file is shown beside its field, on the page of the same version.
 func TestBacktestFormSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	s := testserver.Start(t)
@@ -135,8 +132,7 @@ func TestBacktestFormSaysWhatIsWrong(t *testing.T) {
 	} {
 		page := f.backtest("l.csv", tc.file)
 		page.Want(400, tc.want, `id="e-labels"`, `aria-describedby="e-labels h-labels" aria-invalid="true"`)
-		page.Want(400, `name="active" value="`+f.second+`"`, `value="allow" selected`, `value="post" checked`,
-			`value="comment"> comments`, `name="older" value="1" checked`, "{&#34;max&#34;: 7}")
+		page.Want(400, `name="active" value="`+f.second+`"`)
 	}
 
 	valid := []byte("key,label\nk,1\n")

@@ -302,7 +302,7 @@ type unreliableBacktester struct {
 
 func (b unreliableBacktester) BacktestBeforeSaving(ctx context.Context, by domain.Principal, space string,
 	d *domain.DryRun) (domain.DryRunResult, error) {
-	result := must(b.Backtester.BacktestBeforeSaving(ctx, by, space, d))
+	result := must(b.DeploymentService.BacktestBeforeSaving(ctx, by, space, d))
 	return result, b.change(result.Impact)
 }
 

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"net"
 
+	"ticketing/domain"
 	"ticketing/gateway"
 	"ticketing/test/testutil/cleanup"
 )
@@ -45,3 +46,5 @@ func (k oneKey) Verifying(string) (ed25519.PublicKey, bool) {
 }
 
 func (k oneKey) Secret() []byte { return k.key.Seed() }
+
+func (oneKey) RestoredKey(domain.DurableKey) []byte { return nil }
