@@ -17,8 +17,8 @@ import (
 
 // The program before and the one after it, which has a service more. Its format brings it.
 var (
-	before = program{newest: domain.TablesFormat}
-	after  = program{newest: domain.UndoFormat, further: ledger}
+	before = program{newest: domain.FloorFormat}
+	after  = program{newest: domain.Format12, further: ledger}
 )
 
 // ledgerName is the name of a service that notes every post that it hears of or is told of.
@@ -50,7 +50,7 @@ func ledger(shards int) []serviceSpec {
 			}}},
 		}
 	}
-	return []serviceSpec{{ledgerName, 60, domain.UndoFormat, shards, spec}}
+	return []serviceSpec{{ledgerName, 60, domain.Format12, shards, spec}}
 }
 
 // noted waits until the ledger of a node has all posts, and checks that it takes commands.
@@ -128,7 +128,8 @@ func TestNewServiceJoinsOldData(t *testing.T) {
 	}
 	settled(t, w.Node, people, acked, keyed)
 	closeNode(t, w.Node)
-	if _, err := Open(t.Context(), smallConfig(0), before.options(t, fs)); err == nil || !strings.Contains(err.Error(), "uses format 4; this binary supports formats 1 to 3") {
+	_, err := Open(t.Context(), smallConfig(0), before.options(t, fs))
+	if err == nil || !strings.Contains(err.Error(), "uses format 12; this binary supports formats 1 to 11") {
 		t.Errorf("the old program: %v", err)
 	}
 	for _, shards := range []int{0, 4, 1} { // a backup of data without the service; a restore begins with the newest format

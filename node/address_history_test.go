@@ -10,9 +10,9 @@ import (
 	"ticketing/domain"
 )
 
-// The address history is written before the cluster is upgraded, and survives a restore into more shards.
+// The address history survives a restore into more shards.
 func TestAddressHistoryInBackup(t *testing.T) {
-	n := program{newest: domain.PeopleFormat}.open(t, vfs.NewMem())
+	n := openShards(t, vfs.NewMem(), 2)
 	b := &bench{T: t, users: n.users, at: time.Now().UTC().Truncate(time.Millisecond)}
 	until := b.at.Add(time.Hour)
 	var deleted domain.User

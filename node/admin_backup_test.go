@@ -24,7 +24,7 @@ func TestLocalUpgradeIsAudited(t *testing.T) {
 		}
 		return n
 	}
-	if err := open(domain.Format10).Close(t.Context()); err != nil {
+	if err := open(domain.FloorFormat).Close(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 

@@ -11,6 +11,8 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/auditlog"
+	"ticketing/test/testutil/assert"
+	"ticketing/test/testutil/shortrun"
 )
 
 func appendAudit(t *testing.T, n *Node, r domain.AuditRecord) {
@@ -86,26 +88,20 @@ func TestRestoredAuditLogHasANewOrigin(t *testing.T) {
 	}
 }
 
+// Release c03cc67 had neither an audit log nor webhooks.
 func TestAuditLogStartsWithTheUpgrade(t *testing.T) {
+	shortrun.Skip(t, "opens and upgrades released data")
 	t.Parallel()
-	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format6 - 1}.open(t, fs))
-	n := program{newest: domain.Format6}.open(t, fs)
-	defer closeNode(t, n)
-	path := filepath.Join(t.TempDir(), "backup")
-	newVisitor(t, n, nil).backup(path, "passphrase")
-	raised(t, n, domain.Format6)
-	eventually(t, "the upgrade is recorded", func() bool {
-		return fmt.Sprint(auditActions(t, n)) == "[cluster.upgrade:]"
-	})
-
-	fs = vfs.NewMem()
-	_, err := Restore(t.Context(), smallConfig(0), path, Restoration{Passphrase: "passphrase"}, quietOptions(t, fs))
-	if err != nil {
-		t.Fatal(err)
+	dir := unpackReleasedData(t, "c03cc67-killed")
+	origins := map[string]bool{}
+	for _, n := range []*Node{
+		openReleasedData(t, filepath.Join(dir, "alone")),
+		restoreReleasedBackup(t, dir),
+		restoreReleasedBackup(t, dir),
+	} {
+		appendAudit(t, n, domain.AuditRecord{At: time.Now(), Action: "backup.create"})
+		assert.Equal(t, "the audit log", auditActions(t, n), []string{"backup.create:"})
+		origins[verifiedAudit(t, n, auditlog.Trust{}).Origin] = true
 	}
-	origin := verifiedAudit(t, openShards(t, fs, 0), auditlog.Trust{}).Origin
-	if origin == verifiedAudit(t, n, auditlog.Trust{}).Origin {
-		t.Errorf("a cluster that was restored from before the upgrade also signs as %s", origin)
-	}
+	assert.Equal(t, "the number of origins", len(origins), 3)
 }

@@ -10,16 +10,39 @@ import (
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/actors/users"
 	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/store"
+	"ticketing/runtime/wire"
 	"ticketing/test/testutil/assert"
 )
+
+// inlineBookmarks stops a node, and stores its only user's bookmarks in one row, as format 10 did.
+func inlineBookmarks(t *testing.T, n *Node, user domain.ID) {
+	t.Helper()
+	saved, err := n.query.Bookmarks(t.Context(), user)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	const tableHeaders, tableRows = 'b', 'k'
+	rewriteRows(t, n, users.Name, store.KindState, func(key shard.Key, value []byte) []byte {
+		switch key.Table() {
+		case tableHeaders:
+			return wire.Marshal(rawFields{1: wire.Marshal(user), 2: wire.Marshal(saved)})
+		case tableRows:
+			return nil
+		}
+		return value
+	})
+}
 
 // Format 11 stores each bookmark in a row. The list keeps its order and its limit, also in a rebuilt read model.
 func TestBookmarksSurviveFormat11(t *testing.T) {
 	t.Parallel()
 	fs, ctx := vfs.NewMem(), t.Context()
-	closeNode(t, program{newest: domain.Format10}.open(t, fs))
-	n := program{newest: domain.Format11}.open(t, fs)
+	n := openShards(t, fs, 2)
 	b := &bench{T: t, users: n.Services().Users, at: time.Now().UTC().Truncate(time.Millisecond)}
 	user := b.signUp("ada@example.org", "hash", domain.RoleUser).ID
 
@@ -54,9 +77,12 @@ func TestBookmarksSurviveFormat11(t *testing.T) {
 
 	add(5)
 	remove(1)
-	check("before the upgrade")
+	waitIdle(t, n)
+	inlineBookmarks(t, n, user)
+	deleteReadModel(t, n)
+	n = openShards(t, fs, 2)
+	check("in one row")
 
-	raised(t, n, domain.Format11)
 	b.must(set(want[0], true))
 	remove(2)
 	add(domain.MaxBookmarks - len(want))
@@ -65,12 +91,11 @@ func TestBookmarksSurviveFormat11(t *testing.T) {
 	remove(0)
 	remove(100)
 	add(2)
-	check("after the upgrade")
+	check("in their own rows")
 
 	closeNode(t, n)
-	b.must(fs.RemoveAll(fs.PathJoin(n.cfg.Data, queryFolder())))
-	n = program{newest: domain.Format11}.open(t, fs)
-	defer closeNode(t, n)
+	deleteReadModel(t, n)
+	n = openShards(t, fs, 2)
 	check("after a rebuild")
 
 	item := string(want[0][:])

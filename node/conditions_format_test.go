@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -12,24 +11,24 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/rules/conditions"
 	"ticketing/node/rollout"
+	"ticketing/plugins/rules"
 	"ticketing/test/testutil/assert"
 	"ticketing/test/testutil/hosttest"
 	"ticketing/test/testutil/poll"
 	"ticketing/test/testutil/rulesets"
+	"ticketing/test/testutil/shortrun"
 )
 
-// Release bfddd1e7 stored conditions with flaws, and cannot load those that need format 7.
-func TestConditionsAcrossTheUpgradeToFormat7(t *testing.T) {
+// Release bfddd1e7 stored conditions with flaws, ran them in another module, and recorded no handles.
+func TestConditionsOfAnEarlierRelease(t *testing.T) {
+	shortrun.Skip(t, "opens and upgrades released data")
 	t.Parallel()
-	fs, ctx := vfs.NewMem(), t.Context()
-	closeNode(t, program{newest: domain.Format6}.open(t, fs))
-	n := program{newest: domain.Format7}.open(t, fs)
-	defer closeNode(t, n)
-	module, err := os.ReadFile("../plugins/rules/testdata/conditions-2.0.0.wasm")
-	if err == nil {
-		_, _, err = n.rules.Upload(ctx, domain.UploadPlugin{By: rollout.System, Name: "conditions", Module: module,
-			Builtin: true})
-	}
+	n, ctx := openReleasedData(t, unpackReleasedData(t, "bfddd1e7-alone")), t.Context()
+	poll.Until(t, "the rule runs the new module", func() bool {
+		r, err := n.Services().RuleEditor.Conditions(ctx, "")
+		return err == nil && r.Active == rules.Named(domain.ConditionsRule).Digest
+	})
+
 	change := func(rules ...string) domain.SaveConditions {
 		return domain.SaveConditions{By: rollout.System, IfMatch: domain.AnyMatch,
 			Config: []byte(`{"rules":[` + strings.Join(rules, ",") + `]}`)}
@@ -40,7 +39,8 @@ func TestConditionsAcrossTheUpgradeToFormat7(t *testing.T) {
 		comment = `{"name":"comment","when":{"field":"text","op":"matches","value":"okapi(?#rare)"}}`
 		handle  = `{"name":"handle","when":{"field":"author.handle","op":"matches","value":"."}}`
 	)
-	if set, _ := n.control.RuleSet(ctx); err == nil { // past the checks, as that release did
+	set, err := n.control.RuleSet(ctx)
+	if err == nil { // past the checks, as that release did
 		_, err = n.control.SaveConditions(ctx, control.SaveConditions{SaveConditions: change(flawed),
 			Prepared: set.Generation})
 	}
@@ -54,19 +54,7 @@ func TestConditionsAcrossTheUpgradeToFormat7(t *testing.T) {
 		}
 	}
 	save(domain.OK, flawed, plain)
-	save(domain.Conflict, comment)
-	save(domain.Conflict, handle)
-	f := newForum(t, n)
-	before := f.decisions(f.say(0, "Good morning", domain.Approved))[0]
 
-	raised(t, n, domain.Format7)
-	poll.Until(t, "the rule runs the new module", func() bool {
-		r, err := n.Services().RuleEditor.Conditions(ctx, "")
-		return err == nil && r.Active != domain.DigestOf(module)
-	})
-	if r, err := n.Services().Moderation.Replay(ctx, before.ID); err != nil || !r.SameFuel {
-		t.Errorf("replay: %+v, %v", r, err)
-	}
 	p, err := n.Services().Previews.PreviewRules(ctx, domain.PreviewRequest{Config: change(handle).Config})
 	if err != nil || p.Matched == 0 {
 		t.Errorf("a preview of content without stored handles: %+v, %v", p, err)
@@ -77,13 +65,10 @@ func TestConditionsAcrossTheUpgradeToFormat7(t *testing.T) {
 	save(domain.Invalid, strings.Replace(flawed, "casino", "poker", 1))
 }
 
-// Release 1b88f14d cannot load more than 100 conditions, some long lists, or a rule set with more than 32 entries.
-func TestLargeRuleSetsNeedFormat10(t *testing.T) {
+// Retired rules do not count toward [domain.MaxRules].
+func TestLargeRuleSets(t *testing.T) {
 	t.Parallel()
-	fs, ctx := vfs.NewMem(), t.Context()
-	closeNode(t, program{newest: domain.Format9}.open(t, fs))
-	n := program{newest: domain.Format10}.open(t, fs)
-	defer closeNode(t, n)
+	n, ctx := openShards(t, vfs.NewMem(), 2), t.Context()
 
 	saveConditions := func(rules int) error {
 		_, err := n.Services().RuleEditor.SaveConditions(ctx, domain.SaveConditions{
@@ -114,20 +99,10 @@ func TestLargeRuleSetsNeedFormat10(t *testing.T) {
 		return err
 	}
 
-	assert.Equal(t, "saving 40 conditions", saveConditions(40), nil)
-	assert.Equal(t, "saving larger expressions", domain.KindOf(saveConditions(100)), domain.Conflict)
-	const builtin = 4 // the default rules and conditions
-	for i := range domain.MaxRules - builtin {
+	for i := range domain.MaxRules {
 		assert.Equal(t, "trying a plugin", tryPlugin(fmt.Sprint("trial-", i)), nil)
 	}
-	assert.Equal(t, "trying one more", domain.KindOf(tryPlugin("last")), domain.Conflict)
-
-	assert.Equal(t, "using a short list", useList(5_000), nil)
-	assert.Equal(t, "using a long list in many alphabets", domain.KindOf(useList(100_000)), domain.Conflict)
-
-	raised(t, n, domain.Format10)
-	assert.Equal(t, "using the long list after the upgrade", useList(100_000), nil)
-	assert.Equal(t, "trying one more after the upgrade", tryPlugin("last"), nil)
+	assert.Equal(t, "using a long list in many alphabets", useList(100_000), nil)
 	assert.Equal(t, "saving 300 conditions", saveConditions(conditions.MaxRules), nil)
 
 	f := newForum(t, n)
@@ -137,34 +112,19 @@ func TestLargeRuleSetsNeedFormat10(t *testing.T) {
 	}
 }
 
-// Release 1b88f14d knows neither the fields about the topic nor their test properties, and records no values for them.
-func TestConditionsAboutTheTopicNeedFormat10(t *testing.T) {
+// Release 1b88f14d recorded no values for the fields about the topic.
+func TestPreviewOfContentWithoutTopicFacts(t *testing.T) {
 	t.Parallel()
-	fs, ctx := vfs.NewMem(), t.Context()
-	closeNode(t, program{newest: domain.Format9}.open(t, fs))
-	n := program{newest: domain.Format10}.open(t, fs)
-	defer closeNode(t, n)
-
-	const (
-		field = `{"rules": [{"name": "r", "when": {"not": {"field": "topic.tags", "op": "includes", "value": "open"}}}]}`
-		test  = `{"rules": [{"name": "r", "when": {"field": "isEdit", "op": "is", "value": true},
-			"tests": [{"match": false, "item": {"category": "help"}}]}]}`
-	)
-	save := func(config string) domain.Kind {
-		_, err := n.Services().RuleEditor.SaveConditions(ctx,
-			domain.SaveConditions{By: rollout.System, IfMatch: domain.AnyMatch, Config: []byte(config)})
-		return domain.KindOf(err)
-	}
-	assert.Equal(t, "saving the field", save(field), domain.Conflict)
-	assert.Equal(t, "saving the test", save(test), domain.Conflict)
-	f := newForum(t, n)
+	fs := vfs.NewMem()
+	f := newForum(t, openShards(t, fs, 2))
 	f.say(0, "Good morning", domain.Approved)
+	rewriteEvidence(t, f.Node, func(_ rawFields, item *domain.Item) { item.EnsureSignals().Topic = nil })
 
-	raised(t, n, domain.Format10)
-	p, err := n.Services().Previews.PreviewRules(ctx, domain.PreviewRequest{Config: []byte(field)})
+	const config = `{"rules": [{"name": "r",
+		"when": {"not": {"field": "topic.tags", "op": "includes", "value": "open"}}}]}`
+	previews := openShards(t, fs, 2).Services().Previews
+	p, err := previews.PreviewRules(t.Context(), domain.PreviewRequest{Config: []byte(config)})
 	if err != nil || p.Evaluated == 0 || p.Matched != 0 || p.Unrecorded != p.Evaluated {
 		t.Errorf("a preview of older content: %+v, %v", p, err)
 	}
-	assert.Equal(t, "saving the test after the upgrade", save(test), domain.OK)
-	assert.Equal(t, "saving the field after the upgrade", save(field), domain.OK)
 }

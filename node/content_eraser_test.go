@@ -113,7 +113,7 @@ func (a prolificAuthor) stallAtTopics(n *Node) {
 	a.deleteAccount(n, allContent)
 
 	r := n.newJobRunner()
-	r.Guard = n.newJobGuard()
+	r.Guard = jobs.New(n.name, n.control, n.log)
 	r.Query = n.query
 	r.ReadModel = withoutTopics{n.readModel, n.life}
 	job := r.ContentErasure()
@@ -183,27 +183,22 @@ func TestContentErasureContinuesAfterARestore(t *testing.T) {
 	a.awaitErased(openShards(t, fs, 0))
 }
 
-// The server cannot know whether the operator chose to keep the content, so an upgrade erases nothing by itself.
-func TestContentErasureBeforeAndAfterTheUpgrade(t *testing.T) {
+// Format 10 stored no erasure with a deleted account. The server cannot know whether the operator chose to keep the
+// content, so it erases nothing by itself.
+func TestContentOfAnAccountThatWasDeletedWithoutAnErasure(t *testing.T) {
 	t.Parallel()
-	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format10}.open(t, fs))
-	n := program{newest: domain.Format11}.open(t, fs)
+	n := openShards(t, vfs.NewMem(), 2)
 	a := newProlificAuthor(t, n)
 
-	a.deleteAccount(n, allContent)
-	if u, err := n.users.User(t.Context(), a.id); err != nil || u.Erasure != (domain.ContentErasure{}) {
-		t.Errorf("format 10 stores %+v, %v", u.Erasure, err)
-	}
-	a.must(a.api.DeletePerson(t.Context(), a.id, client.PersonDeletion{Comments: true}))
-	assert.Equal(t, "the items left", a.items(n), 2)
+	a.deleteAccount(n, domain.ContentErasure{})
+	waitIdle(t, n)
+	assert.Equal(t, "the items left", a.items(n), prolificComments+2)
 
-	raised(t, n, domain.Format11)
 	listed, err := a.api.People(t.Context(), client.PeopleFilter{Who: "deleted"}, client.Page{})
 	if err != nil || len(listed.Items) != 1 || listed.Items[0].ID != a.id || listed.Items[0].Erasure != nil {
 		t.Fatalf("the deleted accounts are %+v, %v", listed, err)
 	}
-	a.must(a.api.DeletePerson(t.Context(), a.id, client.PersonDeletion{Posts: true}))
+	a.must(a.api.DeletePerson(t.Context(), a.id, client.PersonDeletion{Comments: true, Posts: true}))
 	a.awaitErased(n)
 }
 
@@ -211,7 +206,7 @@ func TestContentErasureBeforeAndAfterTheUpgrade(t *testing.T) {
 func TestErasureOfAnAnsweredTopicWaitsForFormat12(t *testing.T) {
 	t.Parallel()
 	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format11}.open(t, fs))
+	closeNode(t, program{newest: domain.FloorFormat}.open(t, fs))
 	n := program{newest: domain.Format12}.open(t, fs)
 	a := newProlificAuthor(t, n)
 

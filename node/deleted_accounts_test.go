@@ -7,7 +7,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/runtime/wire"
+	"ticketing/runtime/shard"
 )
 
 func (f *raidedForum) deleteAccount(user int) {
@@ -113,11 +113,15 @@ func TestDeletingAnAccountClosesTheReportOfAHiddenEdit(t *testing.T) {
 func TestTicketOfAnAccountThatWasDeletedBeforeFormat7(t *testing.T) {
 	t.Parallel()
 	fs := vfs.NewMem()
-	f := newRaidedForum(t, program{newest: domain.Format6}.open(t, fs))
+	f := newRaidedForum(t, openWithUserHandler(t, fs, func(tx *shard.Tx, u *domain.User) {
+		const tableNames, keyRemoved = 'n', 2
+		if u.Removed { // format 6 erased the names, and withdrew no ticket
+			tx.Put(shard.KeyOf(tableNames, u.ID), map[int]bool{keyRemoved: true})
+		}
+	}))
 	held := f.say(0, "More at"+heldLink, domain.Held)
 	f.deleteAccount(0)
 	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, wire.Formats().Newest)
 	id := f.openTickets()[0].ID
 	f.check(f.decide(f.moderator, id, domain.OutcomeApprove))
 	f.expect(domain.Held, held)

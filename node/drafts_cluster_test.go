@@ -4,8 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
 	"ticketing/domain"
 	"ticketing/node/rollout"
 	"ticketing/test/testutil/assert"
@@ -54,29 +52,4 @@ func TestDraftsAreCheckedAfterANodeStops(t *testing.T) {
 	awaitNotes(nodes)
 	closeNode(t, nodes[0])
 	awaitNotes(nodes[1:])
-}
-
-func TestMarksNeedFormat11(t *testing.T) {
-	t.Parallel()
-	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format10}.open(t, fs))
-	n := program{newest: domain.Format11}.open(t, fs)
-	defer closeNode(t, n)
-
-	markPlugin := func() error {
-		set, err := n.rules.RuleSet(t.Context())
-		for _, r := range set.Rules {
-			if r.Name == "toxicity" {
-				_, err = n.rules.SetRule(t.Context(), domain.SetRule{By: rollout.System, Name: r.Name, Active: r.Active,
-					Config: r.Config, IfMatch: domain.AnyMatch, BeforeSending: new(true)})
-			}
-		}
-		return err
-	}
-	assert.Equal(t, "marking a builder rule", domain.KindOf(saveMarkedRule(t, n)), domain.Conflict)
-	assert.Equal(t, "marking a plugin", domain.KindOf(markPlugin()), domain.Conflict)
-
-	raised(t, n, domain.Format11)
-	assert.Equal(t, "marking a builder rule after the upgrade", domain.KindOf(saveMarkedRule(t, n)), domain.OK)
-	assert.Equal(t, "marking a plugin after the upgrade", domain.KindOf(markPlugin()), domain.OK)
 }

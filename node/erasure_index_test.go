@@ -15,15 +15,11 @@ import (
 	"ticketing/actors/moderation"
 	"ticketing/actors/tickets"
 	"ticketing/client"
-	"ticketing/config"
 	"ticketing/domain"
 	"ticketing/node/backup"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
 	"ticketing/runtime/system"
-	"ticketing/runtime/wire"
-	"ticketing/test/compat/fixtures"
-	"ticketing/test/testutil/cleanup"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -135,17 +131,30 @@ func wantIndexToFindAll(t *testing.T, n *Node, es domain.Erasures) (places map[s
 	return places
 }
 
+// dropErasureIndexes stops a node, and leaves its data as in format 6: without erasure indexes, and with only the
+// scoped ID of an erased item.
+func dropErasureIndexes(t *testing.T, n *Node) {
+	t.Helper()
+	for _, service := range []string{moderation.Name, tickets.Name, hooks.Name} {
+		rewriteRows(t, n, service, store.KindErasureIndex, func(shard.Key, []byte) []byte { return nil })
+	}
+	const keyUnscoped = 280
+	rewriteEvidence(t, n, func(evidence rawFields, _ *domain.Item) { delete(evidence, keyUnscoped) })
+}
+
 // Invariant 26, for content from before and after the upgrade, and after a restore with another number of shards.
 func TestErasureIndexFindsEveryCopy(t *testing.T) {
 	t.Parallel()
 	fs, ctx := vfs.NewMem(), t.Context()
-	closeNode(t, program{newest: domain.Format6}.open(t, fs))
 	n := openShards(t, fs, 2)
 	s := newErasureScenario(t, n, 1)
 	s.run(60)
 	early := s.items[0]
-	s.erase(early.Author.ID, early.ID) // in format 6, which keeps only the item's scoped ID
-	raised(t, n, wire.Formats().Newest)
+	s.erase(early.Author.ID, early.ID)
+	waitIdle(t, n)
+	dropErasureIndexes(t, n)
+	n = openShards(t, fs, 2)
+	s.connect(n)
 	s.run(30)
 	awaitErasureIndexes(t, n)
 	s.run(60)
@@ -211,22 +220,7 @@ func TestErasureIndexOfReleasedData(t *testing.T) {
 			client.JudgedText{ID: fmt.Sprint("raid-", i), Author: client.Writer{ID: fmt.Sprint("raider-", i)}})
 	}
 	for _, release := range []string{"916abab", "bfddd1e7"} {
-		dir := t.TempDir()
-		if err := fixtures.Unpack("../test/compat/fixtures/testdata/"+release+"-alone.tar.zst", dir); err != nil {
-			t.Fatal(err)
-		}
-		paths, _ := filepath.Glob(filepath.Join(dir, "*.yaml"))
-		cfg, err := config.Load(paths[0], nil, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		cfg.Data = filepath.Join(dir, filepath.Base(cfg.Data))
-		n, err := Open(t.Context(), cfg, quietOptions(t, vfs.Default))
-		if err != nil {
-			t.Fatal(err)
-		}
-		cleanup.Add(t, func() { closeNode(t, n) })
-		raised(t, n, wire.Formats().Newest)
+		n := openReleasedData(t, unpackReleasedData(t, release+"-alone"))
 		places := wantIndexToFindAll(t, n, erasuresOf(items))
 		const text = "Free skins"
 		if !places["tickets table-t"] || !strings.Contains(backupOf(t, n), text) {

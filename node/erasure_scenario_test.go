@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"net"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -18,7 +17,6 @@ import (
 	"ticketing/domain"
 	"ticketing/node/backup"
 	"ticketing/node/jobs"
-	"ticketing/node/rollout"
 	"ticketing/test/testutil/testimage"
 )
 
@@ -44,11 +42,6 @@ func newErasureScenario(t *testing.T, n *Node, seed uint64) *erasureScenario {
 		Space: domain.Space{Slug: scenarioSpace, Name: "Game", RetentionDays: 1}})))
 	s.connect(n)
 	s.must(second(s.api.CreateWebhook(ctx, client.NewWebhook{})))
-	module, err := os.ReadFile("../plugins/rules/testdata/conditions-2.0.0.wasm") // the current one needs format 7
-	s.must(err)
-	_, _, err = n.rules.Upload(ctx, domain.UploadPlugin{By: rollout.System, Name: "conditions", Module: module,
-		Builtin: true})
-	s.must(err)
 	for i, action := range []string{"hold", "reject"} { // the shadow disagrees, and so keeps samples
 		change := client.ConditionsChange{Shadow: i == 1, Config: fmt.Appendf(nil,
 			`{"rules":[{"name":"a","action":%q,"when":{"field":"text","op":"matches","value":"held-\\w+"}}]}`, action)}
@@ -101,7 +94,7 @@ func (s *erasureScenario) newItem() client.JudgedText {
 		parent := s.someItem()
 		item.Parent = client.Answered{ID: parent.ID, Text: parent.Text}
 	}
-	if s.node.Format() >= domain.Format7 && s.rand.IntN(10) == 0 {
+	if s.rand.IntN(10) == 0 {
 		item.Images = []api.JudgedImage{{Data: testimage.PNG(testimage.Photo(1, 64, 64)), Alt: itemMarker(&item)}}
 	}
 	s.items = append(s.items, item)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -12,8 +13,8 @@ import (
 	"ticketing/actors/hooks"
 	"ticketing/domain"
 	"ticketing/node/backup"
-	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
+	"ticketing/runtime/shard"
 	"ticketing/test/testutil/cleanup"
 )
 
@@ -64,26 +65,32 @@ func TestErasureSurvivesFailover(t *testing.T) {
 	}
 }
 
-// Content is stored and erased while nodes of two releases run. After the upgrade, a node stops during the backfill.
-func TestErasureIndexInARollingUpgrade(t *testing.T) {
+// Content is stored and erased before the moderation service has an index. A node stops during the backfill.
+func TestErasureBackfillSurvivesRestarts(t *testing.T) {
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
+	old := quietOptions(t, vfs.Default)
+	old.wrapModeration = withoutBackfill
 	var nodes []*Node
 	var first *Node
 	for _, name := range []string{"n1", "n2", "n3"} {
-		nodes = append(nodes, memberOf(t, ca, name, first, program{newest: domain.Format6}.options(t, vfs.Default)))
+		nodes = append(nodes, memberOf(t, ca, name, first, old))
 		first = nodes[0]
 	}
 	eventually(t, "every shard has three voters", func() bool { return allVote(first) })
 	s := newErasureScenario(t, first, 2)
+	var paused atomic.Bool // keeps the last shard's backfill from reaching its erasure index
+	paused.Store(true)
+	upgraded := quietOptions(t, vfs.Default)
+	upgraded.wrapModeration = func(spec shard.Spec) shard.Spec { return pauseBackfill(spec, &paused) }
 	restart := func(i int) {
 		closeNode(t, nodes[i])
 		_, incomplete := erasureIndexes(t, nodes[(i+1)%3])
 		t.Logf("%s has stopped while %d indexes are incomplete", nodes[i].cfg.NodeID, incomplete)
-		n, err := Open(t.Context(), nodes[i].cfg, program{newest: domain.Format7}.options(t, vfs.Default))
+		n, err := Open(t.Context(), nodes[i].cfg, upgraded)
 		s.must(err)
 		cleanup.Add(t, func() { closeNode(t, n) })
 		eventually(t, "the node is ready", func() bool { ready, _ := n.Ready(); return ready })
@@ -91,18 +98,16 @@ func TestErasureIndexInARollingUpgrade(t *testing.T) {
 			s.connect(n)
 		}
 	}
+	s.run(10)
+	for range 15 { // enough for several steps in each shard
+		s.storeBatch(200)
+	}
 	for i := range nodes {
 		s.run(10)
 		s.erase(s.items[i].Author.ID, s.items[i].ID)
 		restart(2 - i)
 	}
-	for range 15 { // enough for several steps in each shard
-		s.storeBatch(200)
-	}
-	eventually(t, "the format is raised", func() bool {
-		_, err := nodes[0].RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System})
-		return err == nil
-	})
+	paused.Store(false)
 	eventually(t, "the backfill has begun", func() bool {
 		building, incomplete := erasureIndexes(t, nodes[0])
 		return building > 0 || incomplete == 0

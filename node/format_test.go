@@ -47,7 +47,7 @@ func raised(t *testing.T, n *Node, want int) {
 // A standalone node keeps the format of an older release, and can be rolled back, until an operator raises the format.
 // The new format takes effect without a restart.
 func TestLoneNodeReachesTheNewestFormat(t *testing.T) {
-	old, now := program{newest: domain.TablesFormat}, program{newest: domain.UndoFormat}
+	old, now := program{newest: domain.FloorFormat}, program{newest: domain.Format12}
 	fs := vfs.NewMem()
 	closeNode(t, old.open(t, fs))
 
@@ -67,20 +67,4 @@ func TestLoneNodeReachesTheNewestFormat(t *testing.T) {
 	n = now.open(t, fs)
 	raised(t, n, now.newest)
 	closeNode(t, n)
-}
-
-// Until the format is raised, a node of the previous release must be able to replay every new decision.
-func TestWordMatchingFollowsTheClusterFormat(t *testing.T) {
-	t.Parallel()
-	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format6 - 1}.open(t, fs))
-	n := program{newest: domain.Format6}.open(t, fs)
-	defer closeNode(t, n)
-	f := newForum(t, n)
-	version := func() uint8 { return f.decisions(f.say(0, "Good morning", domain.Approved))[0].Rules[0].Words }
-	before := version()
-	raised(t, n, domain.Format6)
-	if after := version(); before >= after {
-		t.Errorf("word matching has version %d before the upgrade and %d after it", before, after)
-	}
 }

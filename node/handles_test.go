@@ -11,6 +11,8 @@ import (
 
 	"ticketing/actors/users"
 	"ticketing/domain"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/store"
 	"ticketing/runtime/system"
 	"ticketing/runtime/wire"
 )
@@ -68,20 +70,37 @@ func assignUnclaimed(t *testing.T, n *Node, user domain.ID, handle string) {
 	b.must(err)
 }
 
+// dropHandles stops a node, and leaves its accounts as they were before format 6.
+func dropHandles(t *testing.T, n *Node) {
+	t.Helper()
+	const tableAccounts, tableClaims, tableSweep, keyUser = 'a', 'H', 'S', 1
+	rewriteRows(t, n, users.Name, store.KindState, func(key shard.Key, value []byte) []byte {
+		switch key.Table() {
+		case tableClaims, tableSweep:
+			return nil
+		case tableAccounts:
+			account := decodeRow[rawFields](t, value)
+			u := decodeRow[domain.User](t, account[keyUser])
+			u.Handle = ""
+			account[keyUser] = wire.Marshal(&u)
+			return wire.Marshal(account)
+		}
+		return value
+	})
+	deleteReadModel(t, n)
+}
+
 func TestHandlesSurviveUpgradeAndResharding(t *testing.T) {
 	t.Parallel()
 	fs := vfs.NewMem()
-	n := program{newest: domain.PeopleFormat}.open(t, fs)
+	n := openShards(t, fs, 2)
 	accounts := signUpJohns(t, []*Node{n}, 300) // more than one page for each shard
-	closeNode(t, n)
-	n = program{newest: domain.Format6}.open(t, fs)
-	mute := domain.SetMute{User: accounts[0].ID, Target: accounts[1].ID, Muted: true}
-	if _, err := n.users.SetMute(t.Context(), mute); domain.KindOf(err) != domain.Conflict || accounts[0].Handle != "" {
-		t.Errorf("before format 6, muting returns %v and the handle is %q", err, accounts[0].Handle)
-	}
-	raised(t, n, domain.Format6)
+	waitIdle(t, n)
+	dropHandles(t, n)
+	n = openShards(t, fs, 2)
 	handles := distinctHandles(t, n, accounts)
 	b := &bench{T: t}
+	mute := domain.SetMute{User: accounts[0].ID, Target: accounts[1].ID, Muted: true}
 	b.must(second(n.users.SetMute(t.Context(), mute)))
 	// A backup can have an account's handle without its claim, and in rare cases two accounts with one handle.
 	handles[0] = "unclaimed"

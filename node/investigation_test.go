@@ -16,16 +16,6 @@ func searchFor(word string) domain.InvestigationSearch {
 		When: fmt.Appendf(nil, `{"field":"text","op":"containsWord","value":%q}`, word)}}
 }
 
-// A node of an earlier release cannot answer a search's queries.
-func TestSearchWaitsForFormat7(t *testing.T) {
-	t.Parallel()
-	n := program{newest: domain.Format7 - 1}.open(t, vfs.NewMem())
-	defer closeNode(t, n)
-	if _, err := n.searches.Investigate(t.Context(), searchFor("apple")); domain.KindOf(err) != domain.Conflict {
-		t.Errorf("got %v, want a conflict", err)
-	}
-}
-
 // The clock advances with every reading, so a search exceeds its share of the CPU, and then its time limit.
 func TestSearchRestsIsCanceledAndStopsInTime(t *testing.T) {
 	t.Parallel()

@@ -34,7 +34,7 @@ func crashJob(t *testing.T, n *Node, job domain.Job) {
 		done := make(chan struct{})
 		go func() {
 			defer close(done)
-			t.Error(n.newJobGuard().RunJob(t.Context(), job,
+			t.Error(jobs.New(n.name, n.control, n.log).RunJob(t.Context(), job,
 				func(func(uint64)) error { runtime.Goexit(); return nil }, nil))
 		}()
 		<-done
@@ -150,32 +150,6 @@ func TestInterruptedJobsAreStopped(t *testing.T) {
 		change(domain.ChangeImport{Action: domain.ImportUndo})
 		await(domain.ImportUndone)
 	})
-}
-
-// A node at format 6 counts in its own file, and writes nothing new to the cluster's state.
-func TestInterruptedImportFailsInFormat6(t *testing.T) {
-	t.Parallel()
-	opts := quietOptions(t, vfs.NewMem())
-	opts.formats = domain.Formats{Oldest: 1, Newest: domain.Format6}
-	start := func() *Node {
-		n, err := Open(t.Context(), smallConfig(1), opts)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return n
-	}
-	n, id := start(), domain.ID{0, 0, 1}
-	crashJob(t, n, domain.Job{ID: "import-" + id.String(), Stage: string(domain.ImportPreviewing)})
-	if table := n.control.Jobs(); len(table) > 0 {
-		t.Errorf("the control service has %v", table)
-	}
-	closeNode(t, n)
-	n = start()
-	defer closeNode(t, n)
-	change, await := uploadFile(t, n, id)
-	if change(configureCSV); !strings.Contains(await(domain.ImportReady).Error, "3 times without progress") {
-		t.Error("the preview did not fail")
-	}
 }
 
 // Counts are lost when a node dies between a batch of rows and the update of the import's record.

@@ -1,13 +1,13 @@
 package node
 
 import (
-	"context"
+	"encoding/json"
 	"testing"
 	"time"
 
-	"github.com/cockroachdb/pebble/v2/vfs"
-
+	"ticketing/actors/control"
 	"ticketing/domain"
+	"ticketing/plugins/trainer/learning"
 	"ticketing/test/testutil/topics"
 )
 
@@ -20,31 +20,40 @@ func (s *school) answer(answer string, texts []string) {
 	s.check(s.learner.Teach(s.t.Context(), c))
 }
 
+// activateAsInFormat8 trains a model, and turns it on as one of the earlier method.
+func (s *school) activateAsInFormat8() {
+	s.t.Helper()
+	ctx := s.t.Context()
+	s.train()
+	record, err := s.control.Learning(ctx, s.LearningKey)
+	s.check(err)
+
+	var m learning.Model
+	s.check(json.Unmarshal(record.Candidate, &m))
+	m.Folded = false
+	m.Calibrated = false
+	change := control.ChangeLearning{Trained: record.Latest}
+	change.LearningCommand = s.LearningCommand
+	change.Candidate, err = json.Marshal(&m)
+	s.check(err)
+	s.check(s.control.ChangeLearning(ctx, change))
+	s.check(s.learner.ActivateModel(ctx, s.LearningCommand, m.Version))
+
+	// An operator's training run also refreshes an active model of another version, by that model's own method.
+	s.answer(domain.AnswerYes, topics.Jobs.Texts(3, 1))
+	s.train()
+}
+
 func TestUpgradeKeepsATaughtPolicy(t *testing.T) {
 	t.Parallel()
-	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format8}.open(t, fs))
-	clock := new(later)
-	opts := program{newest: domain.Format9}.options(t, fs)
-	opts.Now = clock.now
-	opts.rest = func(context.Context, time.Duration) {}
-	n, err := Open(t.Context(), smallConfig(2), opts)
-	if err != nil {
-		t.Fatal(err)
-	}
-	closeAtEnd(t, n)
-
+	n, clock := openForLearning(t)
 	s := newSchool(t, n, "club", "off-topic")
 	s.answer(domain.AnswerYes, topics.Jobs.Texts(1, 15))
 	s.answer(domain.AnswerNo, topics.Chess.Texts(2, 15))
 	clock.by.Add(int64(time.Second))
-	s.activate()
+	s.activateAsInFormat8()
 	before := s.state()
-	if before.Latest.Fewer != nil || before.Latest.More != nil {
-		t.Errorf("format 8 stores alternatives: %+v", before.Latest)
-	}
 
-	raised(t, n, domain.Format9)
 	settings := domain.LearningSettings{Share: domain.DefaultLearningShare, AutoUpdate: true}
 	s.check(n.learner.ConfigureLearning(t.Context(), s.LearningCommand, settings))
 	s.after(clock, 6*24*time.Hour)

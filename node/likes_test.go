@@ -6,7 +6,6 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/node/rollout"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -44,21 +43,6 @@ func TestLikesAndLocksSurviveResharding(t *testing.T) {
 		_, err := f.Services().Comments.CreateComment(t.Context(), f.draft("Too late"))
 		if domain.KindOf(err) != domain.Forbidden {
 			t.Errorf("%d shards: a comment in the locked thread gets %v", shards, err)
-		}
-	}
-}
-
-func TestLikesAndLocksNeedFormat6(t *testing.T) {
-	t.Parallel()
-	n := program{newest: domain.Format6 - 1}.open(t, vfs.NewMem())
-	defer closeNode(t, n)
-	_, likeErr := n.Services().ThreadState.SetLike(t.Context(), domain.SetLike{Liked: true})
-	_, lockErr := n.Services().ThreadState.ChangeThread(t.Context(), domain.ChangeThread{Action: domain.LockThread})
-	_, siteErr := n.site.ChangeSite(t.Context(),
-		domain.ChangeSite{By: rollout.System, AutoLockDays: new(30), IfMatch: domain.AnyMatch})
-	for _, err := range []error{likeErr, lockErr, siteErr} {
-		if domain.KindOf(err) != domain.Conflict {
-			t.Errorf("got %v, want a conflict", err)
 		}
 	}
 }

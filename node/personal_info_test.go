@@ -1,32 +1,56 @@
 package node
 
 import (
+	"bytes"
 	"slices"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
 
+	"ticketing/actors/control"
 	"ticketing/domain"
 	"ticketing/internal/rules/presets"
 	"ticketing/node/rollout"
 	"ticketing/plugins/rules"
+	"ticketing/runtime/shard"
+	"ticketing/runtime/store"
 	"ticketing/test/testutil/hosttest"
 	"ticketing/test/testutil/poll"
 )
 
-// upgradeWithPlugin returns a node whose operator uploaded a plugin before the upgrade to format 9.
+// forgetBuiltin stops a standalone node, and removes the version of a built-in rule that this release has installed.
+func forgetBuiltin(t *testing.T, n *Node, b rules.Rule) {
+	t.Helper()
+	const tableVersion, tableDigest, tableMark = 'p', 'd', 'f'
+	rewriteRows(t, n, control.Name, store.KindState, func(key shard.Key, value []byte) []byte {
+		var installed bool
+		switch key.Table() {
+		case tableVersion:
+			installed = decodeRow[domain.PluginVersion](t, value).Digest == b.Digest
+		case tableDigest:
+			installed = bytes.HasSuffix(key, b.Digest[:])
+		case tableMark:
+			installed = bytes.HasSuffix(key, []byte(b.Digest.String()))
+		}
+		if installed {
+			return nil
+		}
+		return value
+	})
+}
+
+// upgradeWithPlugin returns a node whose operator uploaded a plugin before the rule for personal information existed.
 func upgradeWithPlugin(t *testing.T, name string) *Node {
 	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format8}.open(t, fs))
-	n := program{newest: domain.Format9}.open(t, fs)
+	n := openShards(t, fs, 2)
 
 	upload := domain.UploadPlugin{By: rollout.System, Name: name, Module: hosttest.HoldAll}
 	if _, _, err := n.rules.Upload(t.Context(), upload); err != nil {
 		t.Fatal(err)
 	}
 
-	raised(t, n, domain.Format9)
-	return n
+	forgetBuiltin(t, n, rules.Named(rules.PersonalInfo))
+	return openShards(t, fs, 2)
 }
 
 func isBuiltinPersonalInfo(v domain.PluginVersion) bool {

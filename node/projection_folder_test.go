@@ -6,30 +6,32 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/runtime/wire"
 )
 
-// TestCopiesOfOlderPrograms: the copy of query that the program before has left stays until that cannot come back.
+// A node whose read model has an earlier layout builds its own before it is ready. The next purge deletes the old one.
 func TestCopiesOfOlderPrograms(t *testing.T) {
+	t.Parallel()
 	fs := vfs.NewMem()
-	before := program{newest: domain.UndoFormat}
-	closeNode(t, before.open(t, fs))
-	left := fs.PathJoin(smallConfig(0).Data, queryName)
-	if err := fs.MkdirAll(left, 0o755); err != nil {
+	w := newBackupFixture(t, openShards(t, fs, 1))
+	closeNode(t, w.Node)
+	own, old := fs.PathJoin(w.cfg.Data, queryFolder()), fs.PathJoin(w.cfg.Data, queryName)
+	if err := fs.Rename(own, old); err != nil {
 		t.Fatal(err)
 	}
-	now := program{newest: wire.Formats().Newest}
-	n := now.open(t, fs)
-	if _, err := fs.Stat(left); err != nil {
-		t.Errorf("the program before finds nothing: %v", err)
+
+	n := openShards(t, fs, 1)
+	page, err := n.Services().Query.Feed(t.Context(), domain.Viewer{Moderates: true}, domain.Page{IDs: w.posts})
+	if err != nil || len(page.Posts) != len(w.posts) {
+		t.Errorf("%d of %d posts, %v", len(page.Posts), len(w.posts), err)
 	}
-	raised(t, n, now.newest)
-	closeNode(t, n)
-	closeNode(t, now.open(t, fs))
-	if _, err := fs.Stat(left); err == nil {
-		t.Error("an old copy stays for ever")
+
+	if err := n.purge(t.Context()); err != nil {
+		t.Fatal(err)
 	}
-	if _, err := fs.Stat(fs.PathJoin(smallConfig(0).Data, queryFolder())); err != nil {
-		t.Errorf("the node's own copy is gone: %v", err)
+	if _, err := fs.Stat(old); err == nil {
+		t.Error("the old read model is still there")
+	}
+	if _, err := fs.Stat(own); err != nil {
+		t.Errorf("the node's own read model is gone: %v", err)
 	}
 }

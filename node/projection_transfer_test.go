@@ -42,17 +42,25 @@ func projectionOf(t testing.TB, db pebble.Reader) (all []pair) {
 	return all
 }
 
-// streamOf is what a node sends that has these pairs.
+// streamOf is what a node sends that has these pairs. A key beyond the read model is sent alone.
 func streamOf(t testing.TB, all []pair) []byte {
 	t.Helper()
-	b := bytes.NewBuffer([]byte{copyFollows})
-	w := pairs.NewWriter(b, copyID)
+	n := beginner(t, &Node{})
+	db := n.store.State(queryFolder())
+	lo, hi := query.Range()
 	for _, p := range all {
-		if err := w.Pair([]byte(p.key), []byte(p.value)); err != nil {
+		if err := db.Set([]byte(p.key), []byte(p.value), pebble.NoSync); err != nil {
 			t.Fatal(err)
 		}
+		if p.key >= string(hi) {
+			lo, hi = []byte(p.key), []byte(p.key+"\x00")
+		}
 	}
-	if err := w.Finish(0); err != nil {
+
+	b := bytes.NewBuffer([]byte{tablesFollow})
+	table := tableOf{stream: &tableStream{w: pairs.NewWriter(b, copyID)}}
+	err := n.store.SendTable(queryFolder(), db, lo, hi, table)
+	if err := errors.Join(err, table.end(), table.stream.w.Finish(0)); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
@@ -104,13 +112,11 @@ func written(t *testing.T) *Node {
 }
 
 // TestCopy: a copy that was taken over has the same pairs, in the place of what a crash had left of another beginning, and goes on from where it
-// was cut. Tables and pairs bring the same.
+// was cut.
 func TestCopy(t *testing.T) {
 	from := written(t)
 	enlarge(t, from)
-	for name, write := range map[string]func(io.Writer, pebble.Reader) error{"tables": from.writeTables, "pairs": writePairs} {
-		t.Run(name, func(t *testing.T) { copyBetween(t, from, write) })
-	}
+	copyBetween(t, from)
 }
 
 // enlarge gives a projection more than one table has.
@@ -135,7 +141,7 @@ func enlarge(t *testing.T, n *Node) {
 	}
 }
 
-func copyBetween(t *testing.T, from *Node, write func(io.Writer, pebble.Reader) error) {
+func copyBetween(t *testing.T, from *Node) {
 	n := beginner(t, from)
 	db := n.store.State(queryFolder())
 	if err := db.Set([]byte("u of a beginning that was never ended"), nil, pebble.NoSync); err != nil {
@@ -147,7 +153,7 @@ func copyBetween(t *testing.T, from *Node, write func(io.Writer, pebble.Reader) 
 	view := from.query.View()
 	want := projectionOf(t, view)
 	var b bytes.Buffer
-	if err := write(&b, view); err != nil {
+	if err := from.writeTables(&b, view); err != nil {
 		t.Fatal(err)
 	}
 	if err := view.Close(); err != nil {
@@ -185,8 +191,9 @@ func TestBadCopy(t *testing.T) {
 	from := written(t)
 	view := from.query.View()
 	all := projectionOf(t, view)
-	var tables bytes.Buffer
-	if err := errors.Join(from.writeTables(&tables, view), view.Close()); err != nil {
+	plain := bytes.NewBuffer([]byte{tablesFollow})
+	w := pairs.NewWriter(plain, copyID)
+	if err := errors.Join(w.Pair([]byte("key"), []byte("value")), w.Finish(0), view.Close()); err != nil {
 		t.Fatal(err)
 	}
 	good := streamOf(t, all)
@@ -210,13 +217,12 @@ func TestBadCopy(t *testing.T) {
 		{"a refusal", append([]byte{copyRefused}, "it is too early"...), "refused: it is too early"},
 		{"cut short", good[:len(good)/2], "truncated"},
 		{"damaged", flipped, "corrupt"},
-		{"tables cut short", tables.Bytes()[:tables.Len()/2], "truncated"},
-		{"pairs for tables", append([]byte{tablesFollow}, good[1:]...), "not table chunks"},
+		{"pairs for tables", plain.Bytes(), "not table chunks"},
 		{"empty", streamOf(t, nil), "has format 0"},
 		{"another format", streamOf(t, other), "has format " + strconv.Itoa(query.Format+1)},
 		{"without a cursor", without("sposts/"), "is missing posts/00, posts/01"},
 		{"a malformed cursor", streamOf(t, []pair{{"s", ""}}), "format"},
-		{"the node's own keys", streamOf(t, append(slices.Clone(all), pair{"\xff\xff\x01", ""})), "outside the read model"},
+		{"the node's own keys", streamOf(t, []pair{{"\xff\xff\x01", ""}}), "a different range"},
 	} {
 		n := beginner(t, from)
 		err := n.readCopy(bytes.NewReader(tc.stream))
@@ -266,8 +272,7 @@ func TestCopyStorage(t *testing.T) {
 func TestCopyable(t *testing.T) {
 	from := written(t)
 	ask := func(n *Node, format uint64) error {
-		_, err := n.copyable(wire.Marshal(wantCopy{format, true}))
-		return err
+		return n.copyable(wire.Marshal(wantCopy{format, true}))
 	}
 	if err := ask(from, query.Format); err != nil {
 		t.Error(err)
@@ -276,7 +281,7 @@ func TestCopyable(t *testing.T) {
 	if err := ask(from, query.Format-1); err == nil || !strings.Contains(err.Error(), mine) {
 		t.Errorf("for an older program: %v", err)
 	}
-	if _, err := from.copyable([]byte("nonsense")); err == nil {
+	if err := from.copyable([]byte("nonsense")); err == nil {
 		t.Error("nonsense is answered")
 	}
 	n := beginner(t, from)

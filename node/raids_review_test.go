@@ -10,7 +10,7 @@ import (
 	"github.com/cockroachdb/pebble/v2/vfs"
 
 	"ticketing/domain"
-	"ticketing/runtime/wire"
+	"ticketing/test/testutil/shortrun"
 )
 
 var (
@@ -203,20 +203,31 @@ func TestRecallHoldsAllCopiesOfARaidInOneTicket(t *testing.T) {
 	f.expect(domain.Approved, slices.Concat(byText, byDomain)...)
 }
 
-func TestRaidsBeforeFormat7(t *testing.T) {
+// Release bfddd1e7 stored its raids without the roles of their words.
+func TestRaidOfAnEarlierReleaseCanBeRejected(t *testing.T) {
+	shortrun.Skip(t, "opens and upgrades released data")
 	t.Parallel()
-	fs := vfs.NewMem()
-	f := newRaidedForum(t, program{newest: domain.Format6}.open(t, fs))
-	f.expect(domain.Approved, f.sendAll(withRemarks(6, "%s https://files.example/%d")...)...)
-	first := f.copies(0, 4)
-	f.expect(domain.Held, first...)
-	f.rejectAsSpam(f.onlyRaid(4).ID)
-	later := f.copies(4, 5)
-	f.expect(domain.Held, later...) // its rejection could not be stated as automated
-	open := f.onlyRaid(1)
+	n, b := openReleasedData(t, unpackReleasedData(t, "bfddd1e7-alone")), &bench{T: t}
+	open, err := n.readModel.Tickets(t.Context(), domain.TicketFilter{State: domain.TicketOpen},
+		domain.Page{Limit: 100})
+	b.must(err)
+	i := slices.IndexFunc(open.Tickets, isRaid)
+	if i < 0 {
+		t.Fatalf("no raid is open: %+v", open.Tickets)
+	}
 
-	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, wire.Formats().Newest)
-	f.rejectAsSpam(open.ID)
-	f.expect(domain.Rejected, append(first, later...)...)
+	raid := open.Tickets[i]
+	b.must(second(n.Services().Tickets.DecideTicket(t.Context(), domain.DecideTicket{
+		By:      domain.Principal{ID: domain.ID{0, 7}, Roles: domain.RoleModerator | domain.RoleOperator},
+		ID:      raid.ID,
+		Outcome: domain.OutcomeReject,
+		IfMatch: domain.AnyMatch,
+	})))
+	waitIdle(t, n)
+
+	example := raid.Raid.Example
+	all, err := n.moderation.Decisions(t.Context(), example.Author, example.Subject)
+	if err != nil || len(all) == 0 || all[len(all)-1].Status != domain.Rejected {
+		t.Errorf("a copy has the decisions %+v, %v", all, err)
+	}
 }

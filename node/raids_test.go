@@ -12,7 +12,6 @@ import (
 
 	"ticketing/domain"
 	"ticketing/node/rollout"
-	"ticketing/runtime/wire"
 )
 
 const (
@@ -328,18 +327,11 @@ func TestRaidDetectionCountsOnlyNewcomers(t *testing.T) {
 	f.expect(domain.Approved, ids[3:]...)
 }
 
-func TestRaidDetectionAfterRestartAndUpgrade(t *testing.T) {
+func TestRaidDetectionAfterRestart(t *testing.T) {
 	t.Parallel()
 	fs := vfs.NewMem()
-	f := newRaidedForum(t, program{newest: domain.MarkdownFormat}.open(t, fs))
-	before := f.copies(0, 5)
-	f.expect(domain.Approved, before...)
-	if f.changeSite(domain.ChangeSite{Lockdown: &domain.Lockdown{Until: time.Now().Add(time.Hour)}}) == nil {
-		t.Error("format 5 stored a lockdown")
-	}
-	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, wire.Formats().Newest)
-	ids := f.copies(5, 8)
+	f := newRaidedForum(t, openShards(t, fs, 2))
+	ids := f.copies(0, 3)
 	f.expect(domain.Approved, ids...)
 
 	f.restart(quietOptions(t, fs))

@@ -11,7 +11,6 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/node/rollout"
 	"ticketing/runtime/peer"
 	"ticketing/runtime/shard"
 )
@@ -45,19 +44,16 @@ func TestRecallSurvivesTheControlLeader(t *testing.T) {
 	}
 }
 
-// Old nodes write without the index during a rolling upgrade. The node that drives the backfill then dies.
-func TestRecallIndexAfterRollingUpgrade(t *testing.T) {
+// Nodes write before the index exists, and during its backfill. The node that drives the backfill then dies.
+func TestRecallBackfillSurvivesTheControlLeader(t *testing.T) {
 	t.Parallel()
 	const each = 300
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
 		t.Fatal(err)
 	}
-	old := program{newest: domain.Format6}.options(t, vfs.Default)
-	old.wrapModeration = func(spec shard.Spec) shard.Spec {
-		spec.Indexes = nil
-		return spec
-	}
+	old := quietOptions(t, vfs.Default)
+	old.wrapModeration = withoutBackfill
 	nodes := []*Node{memberOf(t, ca, "n1", nil, old)}
 	nodes = append(nodes, memberOf(t, ca, "n2", nodes[0], old), memberOf(t, ca, "n3", nodes[0], old))
 	f := newForum(t, nodes[0])
@@ -72,6 +68,8 @@ func TestRecallIndexAfterRollingUpgrade(t *testing.T) {
 			t.Fatalf("the candidates are %+v, want %d rejected: %v", all, stopped, err)
 		}
 	}
+	stopMore()
+
 	var paused atomic.Bool
 	paused.Store(true)
 	upgraded := quietOptions(t, vfs.Default)
@@ -82,10 +80,6 @@ func TestRecallIndexAfterRollingUpgrade(t *testing.T) {
 		nodes[i] = f.Node
 		stopMore()
 	}
-	eventually(t, "the format is raised", func() bool {
-		format, _ := f.RaiseFormat(t.Context(), domain.RaiseFormat{By: rollout.System})
-		return format >= domain.Format7
-	})
 	eventually(t, "the first bucket is indexed", func() (ready bool) {
 		_ = f.sys.Shard(moderation.Name, 0).Local().Read(func(v *shard.View) error {
 			ready = v.IndexReady(moderation.New(nil, nil, 2, nil).Indexes[0].Table, 0)

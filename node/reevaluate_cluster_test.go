@@ -5,14 +5,14 @@ import (
 	"time"
 
 	"github.com/cockroachdb/pebble/v2/vfs"
+	"golang.org/x/sync/errgroup"
 
 	"ticketing/domain"
 	"ticketing/runtime/peer"
 )
 
-// During a rolling upgrade, an old node can still approve hidden text, so new nodes keep it off their pages. After the
-// last node, the scan runs without an operator's command, and a majority is enough to finish it.
-func TestReevaluationAfterRollingUpgrade(t *testing.T) {
+// After the upgrade of a cluster, the scan runs without an operator's command, and a majority is enough to finish it.
+func TestReevaluationAfterClusterUpgrade(t *testing.T) {
 	t.Parallel()
 	ca, err := peer.NewAuthority("testcluster", time.Now())
 	if err != nil {
@@ -39,19 +39,22 @@ func TestReevaluationAfterRollingUpgrade(t *testing.T) {
 	}
 	eventually(t, "every shard has three voters", func() bool { return allVote(f.Node) })
 
-	for i := range nodes {
-		if f.Node = nodes[0]; !f.Reevaluating() {
-			t.Errorf("pages show hidden text with %d of 3 nodes upgraded", i)
-		}
-		f.Node = nodes[i]
-		f.restart(quietOptions(t, vfs.Default))
-		nodes[i] = f.Node
+	for _, n := range nodes {
+		closeNode(t, n)
 	}
-	eventually(t, "every node knows the new releases", func() bool {
-		return nodes[1].allUpgraded() && nodes[2].allUpgraded()
-	})
-	closeNode(t, nodes[0])
-	for _, f.Node = range nodes[1:] {
+	upgraded := make([]*Node, 2)
+	var starts errgroup.Group // concurrently, because each node waits for a majority
+	for i := range upgraded {
+		starts.Go(func() (err error) {
+			if upgraded[i], err = Open(t.Context(), nodes[i].cfg, quietOptions(t, vfs.Default)); err == nil {
+				closeAtEnd(t, upgraded[i])
+			}
+			return err
+		})
+	}
+	f.check(starts.Wait())
+
+	for _, f.Node = range upgraded {
 		if f.awaitReevaluation(); visible() {
 			t.Error("the post is still visible")
 		}

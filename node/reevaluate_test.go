@@ -16,19 +16,20 @@ import (
 	"ticketing/domain"
 	"ticketing/internal/text/markdown"
 	"ticketing/runtime/shard"
-	"ticketing/runtime/wire"
 )
 
-// format5 returns the options of a release that knows format 5, and evaluates new content without its hidden text.
+// format5 returns the options of a release that knows format 5, evaluates new content without its hidden text, and
+// never gets ahead with the scan for that text.
 func format5(t *testing.T, fs vfs.FS) Options {
-	opts := program{newest: domain.MarkdownFormat}.options(t, fs)
+	opts := program{newest: 5}.options(t, fs)
 	opts.wrapModeration = func(spec shard.Spec) shard.Spec {
 		for _, s := range spec.Subscriptions {
 			for kind, handle := range s.On {
 				s.On[kind] = func(tx *shard.Tx, ev *domain.Event) error { return handle(tx, withoutHiddenText(*ev)) }
 			}
 		}
-		return spec
+		const opAdvanceReevaluation = 82
+		return withoutOperation(spec, opAdvanceReevaluation)
 	}
 	return opts
 }
@@ -183,7 +184,7 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 	all := []domain.ID{harmless, abusive, approved, rejected, edited}
 	before := f.decisions(all...)
 
-	page := f.restart(quietOptions(t, fs)) // the format stays 5
+	page := f.restart(quietOptions(t, fs))
 	f.awaitReevaluation()
 	if html := page("/posts/" + f.thread.String()); abuse.MatchString(html) || !strings.Contains(html, "make run") {
 		t.Errorf("the thread is %s", html)
@@ -204,7 +205,6 @@ func TestHiddenTextIsReevaluatedOnce(t *testing.T) {
 	f.checkHistory(before, after)
 
 	f.restart(quietOptions(t, fs))
-	raised(t, f.Node, wire.Formats().Newest)
 	f.awaitReevaluation()
 	if again := f.decisions(all...); !reflect.DeepEqual(again, after) {
 		t.Errorf("the second scan has changed the decisions to %+v", again)
@@ -246,13 +246,9 @@ func TestReevaluationResumes(t *testing.T) {
 	stalled := quietOptions(t, fs)
 	stalled.wrapModeration = func(spec shard.Spec) shard.Spec {
 		const opReevaluate = 80
-		spec.Handlers = slices.DeleteFunc(spec.Handlers, func(h shard.Handler) bool {
-			return reflect.ValueOf(h).FieldByName("code").Uint() == opReevaluate
-		})
-		return spec
+		return withoutOperation(spec, opReevaluate)
 	}
 	page := f.restart(stalled)
-	raised(t, f.Node, wire.Formats().Newest)
 	const scanComments, scanDone = 1, 2 // the first byte of the stored cursor
 	storedPhase := func(phase byte) func() bool {
 		return func() bool {

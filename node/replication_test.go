@@ -42,14 +42,9 @@ func openWithReplication(t *testing.T, setting int, opts Options) *Node {
 func TestOnlyTheCommandRaisesReplication(t *testing.T) {
 	t.Parallel()
 	fs := vfs.NewMem()
-	closeNode(t, openWithReplication(t, 3, program{newest: domain.Format10}.options(t, fs)))
+	closeNode(t, openWithReplication(t, 3, program{newest: domain.FloorFormat}.options(t, fs)))
 
 	n := openWithReplication(t, 5, quietOptions(t, fs))
-	err := raiseReplication(t, n, 5)
-	if assert.Equal(t, "before the upgrade is finalized", domain.KindOf(err), domain.Conflict) {
-		assert.Contains(t, "the refusal", err.Error(), "ticketing cluster upgrade")
-	}
-
 	raised(t, n, n.formats().Newest)
 	s := currentStatus(t, n)
 	assert.Equal(t, "after a new setting and an upgrade", s.Replication, 3)

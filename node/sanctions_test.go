@@ -9,6 +9,7 @@ import (
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
+	"ticketing/runtime/shard"
 	"ticketing/test/testutil/shortrun"
 )
 
@@ -140,19 +141,17 @@ func TestModerationRejectsWhatAGatewayLetThrough(t *testing.T) {
 func TestSuspensionBecomesABanAfterTheUpgrade(t *testing.T) {
 	t.Parallel()
 	b, fs := &bench{T: t}, vfs.NewMem()
-	n := program{newest: domain.PeopleFormat}.open(t, fs)
+	n := openWithUserHandler(t, fs, func(*shard.Tx, *domain.User) {}) // before format 6, moderation had no bans
 	user, until := signUpJohns(t, []*Node{n}, 1)[0].ID, time.Now().Add(time.Hour).Truncate(time.Millisecond)
 	b.must(second(n.users.Suspend(t.Context(), domain.Suspend{By: ruleOperator, User: user, Until: until,
 		Reason: "Spam."})))
 	waitIdle(t, n)
-	closeNode(t, n)
-	n = program{newest: domain.Format6}.open(t, fs)
-	_, err := n.Services().Sanctions.ApplySanction(t.Context(), domain.ApplySanction{Sanction: domain.Sanction{
-		ID: user, Author: user, Kind: domain.SanctionWarn, Reason: "Spam."}})
-	if domain.KindOf(err) != domain.Conflict {
-		t.Errorf("a sanction before format 6: %v", err)
+	if all, err := n.Services().Sanctions.SanctionsOf(t.Context(), user); err != nil || len(all) > 0 {
+		t.Fatalf("the old data has the sanctions %+v, %v", all, err)
 	}
-	raised(t, n, domain.Format6)
+	closeNode(t, n)
+
+	n = openShards(t, fs, 2)
 	eventually(t, "the suspension is a ban", func() bool {
 		all, _ := n.readModel.AccountSanctions(t.Context(), user, time.Now())
 		return len(all) == 1 && all[0].Suspends() && all[0].Until.Equal(until) && all[0].Reason == "Spam."

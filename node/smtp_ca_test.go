@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"ticketing/config"
+	"ticketing/domain"
 	"ticketing/test/testutil/mailtest"
 )
 
@@ -21,7 +22,8 @@ func TestSMTPCA(t *testing.T) {
 		}
 		m, err := newMailer(cfg, nil)
 		if err == nil {
-			err = m.SendOnce(t.Context(), "ann@example.org", "s", "t", func() error { return nil })
+			message := domain.EmailMessage{To: "ann@example.org", Subject: "s", Text: "t"}
+			err = m.SendMessage(t.Context(), message, func() error { return nil })
 		}
 		if (err == nil) != (want == "") || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)

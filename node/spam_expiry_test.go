@@ -14,12 +14,7 @@ import (
 
 func TestSpamRetentionIsOffAfterAnUpgrade(t *testing.T) {
 	t.Parallel()
-	fs := vfs.NewMem()
-	closeNode(t, program{newest: domain.Format9}.open(t, fs))
-	n := program{newest: domain.Format10}.open(t, fs)
-	defer closeNode(t, n)
-	raised(t, n, domain.Format10)
-
+	n := openReleasedData(t, unpackReleasedData(t, "c03cc67-alone"))
 	if s, err := n.control.ExpirySchedule(t.Context()); err != nil || s.Period != 0 {
 		t.Errorf("an upgraded server has the period %v: %v", s.Period, err)
 	}

@@ -8,20 +8,20 @@ import (
 )
 
 func TestCompareHashes(t *testing.T) {
-	special := map[rune]domain.ReplicaHash{'.': {}, '!': {Error: "down"}, '-': {Skipped: true}}
+	special := map[rune]domain.ReplicaHash{'.': {}, '!': {Error: "down"}}
 	for _, tc := range []struct {
 		replicas string // a letter is a hash
 		state    domain.VerificationState
 		diverged string
 	}{
 		{"aaa", domain.VerificationConsistent, ""},
-		{"aa-", domain.VerificationConsistent, ""},
+		{"aa", domain.VerificationConsistent, ""},
 		{"a!a", domain.VerificationIncomplete, ""},
 		{"!a.", domain.VerificationRunning, ""},
 		{"baa", domain.VerificationDiverged, "1"},
 		{"abaca", domain.VerificationDiverged, "24"},
 		{"abc", domain.VerificationDiverged, ""},
-		{"ab-", domain.VerificationDiverged, ""},
+		{"ab", domain.VerificationDiverged, ""},
 		{"aab!!", domain.VerificationDiverged, ""},
 	} {
 		var v domain.ShardVerification

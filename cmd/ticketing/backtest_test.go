@@ -103,10 +103,11 @@ func TestInterruptedBacktestSaysWhatBecomesOfIt(t *testing.T) {
 		})
 	}
 	newEndless(t, false, func() {})
-	if out := succeed(t, "", "plugin", "backtests", id, "--cancel"); !strings.Contains(out, id+"  mine v1 is cancelled") {
-		t.Errorf("%s", out)
+	cancelled := succeed(t, "", "plugin", "backtest-reports", id, "--cancel")
+	if !strings.Contains(cancelled, id+"  mine v1 is cancelled") {
+		t.Errorf("%s", cancelled)
 	}
-	if line := fail(t, "", "plugin", "backtests", "--cancel"); !strings.Contains(line, "requires a backtest ID") {
+	if line := fail(t, "", "plugin", "backtest-reports", "--cancel"); !strings.Contains(line, "requires a backtest ID") {
 		t.Errorf("%s", line)
 	}
 }

@@ -62,8 +62,8 @@ func TestTyposGetSuggestions(t *testing.T) {
 		"space lst":                  `"ticketing space list"`,
 		"space ls --json":            `"ticketing space list"`,
 		"help space lst":             `"ticketing space list"`,
-		"plugin kyes":                `"ticketing plugin signing-key"`,
-		"plugin keys lsit":           `"ticketing plugin signing-key list"`,
+		"plugin signing-kye":         `"ticketing plugin signing-key"`,
+		"plugin signing-key lsit":    `"ticketing plugin signing-key list"`,
 		"backup verfy monday.tar":    `"ticketing backup verify"`,
 		"serve --confg node.yaml":    "--config",
 		"serve --public-url=example": "--public.url",
@@ -71,18 +71,6 @@ func TestTyposGetSuggestions(t *testing.T) {
 		if got := fail(t, "", strings.Fields(typed)...); !strings.HasSuffix(got, "did you mean "+want+"?") {
 			t.Errorf("%s: got %q, want %s", typed, got, want)
 		}
-	}
-}
-
-func TestFormerNamesWork(t *testing.T) {
-	anonymous(t)
-	for former, current := range map[string]string{
-		"key rotate":       "api-key rotate",
-		"keys rotate":      "session-key rotate",
-		"plugin keys add":  "plugin signing-key add",
-		"plugin backtests": "plugin backtest-reports",
-	} {
-		wantAll(t, succeed(t, "", strings.Fields(former+" --help")...), "Usage:\n  ticketing "+current+" ")
 	}
 }
 

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"io"
 	"net/http"
 	"net/http/httptest"
 	"slices"
@@ -22,32 +21,22 @@ func TestImportUndo(t *testing.T) {
 	t.Run("pages", func(t *testing.T) { testImportReportsPages(t, l) })
 }
 
-// A server that cannot record imports still takes rows, but only for the default space.
-func TestImportWithoutRecord(t *testing.T) {
-	for _, tc := range []struct {
-		name, list, space string
-		status, exit      int
-	}{
-		{"older release", "", "", http.StatusNotFound, 0},
-		{"older release, which would ignore the space", "", "blog", http.StatusNotFound, 1},
-		{"older cluster format", "", "", http.StatusConflict, 0},
-		{"undo in progress", `{"state":"undoing"}`, "", http.StatusConflict, 1},
-	} {
-		routes := http.NewServeMux()
-		routes.HandleFunc("POST /api/imports", func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(tc.status) })
-		for pattern, items := range map[string]string{"/": tc.list, "POST /api/import": `{"created":true}`} {
-			routes.HandleFunc(pattern, func(w http.ResponseWriter, _ *http.Request) {
-				_, _ = io.WriteString(w, `{"items":[`+items+`]}`)
-			})
+// The server refuses to record an import while it undoes another one.
+func TestImportStopsWithoutARecord(t *testing.T) {
+	s := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/api/imports":
+			w.WriteHeader(http.StatusConflict)
+		case "/api/import":
+			t.Error("the import sends its rows")
 		}
-		s := httptest.NewServer(routes)
-		code, out, errs := command(t, `{"type":"user","key":"a","name":"Ann"}`, "import", "jsonl", "-",
-			"--url", s.URL, "--token", "x", "--space", tc.space)
-		s.Close()
-		if imported := tc.exit == 0; code != tc.exit || strings.HasPrefix(out, "1 new") != imported ||
-			strings.Contains(errs, "cannot be undone") != imported {
-			t.Errorf("%s: exit code %d: %s %s", tc.name, code, out, errs)
-		}
+	}))
+	defer s.Close()
+
+	code, out, errs := command(t, `{"type":"user","key":"a","name":"Ann"}`, "import", "jsonl", "-",
+		"--url", s.URL, "--token", "x")
+	if code != 1 || !strings.Contains(errs, "Conflict") {
+		t.Errorf("exit code %d: %s %s", code, out, errs)
 	}
 }
 

@@ -46,14 +46,14 @@ func wantVersions(t *testing.T, l *local, want int) []domain.PluginVersion {
 func newKey(t *testing.T) string {
 	t.Helper()
 	key := filepath.Join(t.TempDir(), "key.pem")
-	succeed(t, "", "plugin", "keys", "new", key)
+	succeed(t, "", "plugin", "signing-key", "new", key)
 	return key
 }
 
 func TestPublishAndInstall(t *testing.T) {
 	l, registry := server(t), registrytest.NewFake(t)
 	repo, key, unknownKey := "oci://"+registry.Host()+"/acme/rules", newKey(t), newKey(t)
-	succeed(t, "", "plugin", "keys", "add", "release", key+".pub")
+	succeed(t, "", "plugin", "signing-key", "add", "release", key+".pub")
 	first := sharedModule(t, `"version":"1.0.0","fields":["text","title"],"capabilities":["log"],`+
 		`"limits":{"fuel":900},"description":"Holds \u001b[2J\nall."`)
 	published := decode[struct{ Reference string }](t,
@@ -86,7 +86,7 @@ func TestPublishAndInstall(t *testing.T) {
 func TestRefusedInstallChangesNothing(t *testing.T) {
 	l, registry := server(t), registrytest.NewFake(t)
 	repo, key := "oci://"+registry.Host()+"/shared", newKey(t)
-	succeed(t, "", "plugin", "keys", "add", "release", key+".pub")
+	succeed(t, "", "plugin", "signing-key", "add", "release", key+".pub")
 	private, err := readPrivate(key)
 	if err != nil {
 		t.Fatal(err)

@@ -34,7 +34,7 @@ func TestRealRegistryWithCredentialHelper(t *testing.T) {
 		succeed(t, "", "plugin", "publish", module, repo, "--key", key, "--json"))
 	wantAll(t, fail(t, "", "plugin", "install", repo+":2.0.0", "--yes"), "not found", "1.0.0")
 	wantVersions(t, l, 0)
-	succeed(t, "", "plugin", "keys", "add", "release", key+".pub")
+	succeed(t, "", "plugin", "signing-key", "add", "release", key+".pub")
 	wantAll(t, succeed(t, "", "plugin", "install", published.Reference, "--yes"), "uploaded shared v1")
 	succeed(t, "", "plugin", "activate", "shared", "v1", "--signed")
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/domain"
 	"ticketing/node/backup"
 )
 
@@ -22,6 +23,7 @@ func (*orderedSource) Shards() []backup.Shard {
 }
 func (*orderedSource) Freeze(context.Context, backup.Shard, string, time.Time) error { return nil }
 func (*orderedSource) Thaw(context.Context, backup.Shard, string) error              { return nil }
+func (*orderedSource) Format(context.Context) (int, error)                           { return domain.FloorFormat, nil }
 func (s *orderedSource) Snapshot(_ context.Context, shard backup.Shard, _ string) (io.ReadCloser, error) {
 	s.opened = append(s.opened, shard)
 	return io.NopCloser(nil), nil

@@ -2,11 +2,11 @@ package backup
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"io"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -29,12 +29,9 @@ func newSmallCluster(t *testing.T) *testCluster {
 	return c
 }
 
-// passHours makes a backup every hour, each after a restart. From format 10, each is made by another node.
+// passHours makes a backup every hour, each by another node.
 func (c *testCluster) passHours(hours int) {
 	for range hours {
-		if c.format >= domain.Format10 {
-			c.file = memoryFile{}
-		}
 		c.stepAfter(time.Hour, c.leader())
 	}
 }
@@ -51,20 +48,26 @@ func (c *testCluster) wantLost(files int) {
 	}
 }
 
+// moveCatalogToFile leaves the state as format 9 has it, and returns the file of the node that made the backups.
+func (c *testCluster) moveCatalogToFile() []byte {
+	file, err := json.Marshal(c.record.Backup.Catalog)
+	if err != nil {
+		c.t.Fatal(err)
+	}
+	c.dropCatalog()
+	return file
+}
+
 func TestLastCompleteBackupStaysUntilTheLossIsSettled(t *testing.T) {
 	t.Parallel()
-	for _, format := range []int{domain.Format9, domain.Format10} {
-		t.Run(strconv.Itoa(format), func(t *testing.T) {
+	for _, catalogIn := range []string{"record", "old file"} {
+		t.Run(catalogIn, func(t *testing.T) {
 			c := newSmallCluster(t)
-			c.format = format
 			c.passHours(2)
 			c.lost = []domain.ID{{1}}
 			c.passHours(4)
 			c.wantFiles("020000Z-own", "050000Z-own", "060000Z-own")
 			c.wantLost(1)
-			if format < domain.Format10 && c.record.Backup.Catalog != nil {
-				t.Error("the record has a field of a later format")
-			}
 
 			if files, err := c.leader().AcceptLoss(t.Context()); files != 1 || err != nil {
 				t.Fatal(files, err)
@@ -75,8 +78,11 @@ func TestLastCompleteBackupStaysUntilTheLossIsSettled(t *testing.T) {
 
 			c.lost = []domain.ID{{2}} // the first image was deleted, so the total is the same
 			c.passHours(1)
-			c.format = domain.Format10
-			c.stepAfter(time.Hour, c.leader())
+			s := c.leader()
+			if catalogIn == "old file" {
+				s.OldCatalog = c.moveCatalogToFile()
+			}
+			c.stepAfter(time.Hour, s)
 			c.passHours(1)
 			c.wantFiles("080000Z-own", "100000Z-own", "110000Z-own")
 			c.wantLost(1)

@@ -39,6 +39,7 @@ func (oneShard) Shards() []Shard                                        { return
 func (oneShard) Freeze(context.Context, Shard, string, time.Time) error { return nil }
 func (oneShard) Thaw(context.Context, Shard, string) error              { return nil }
 func (oneShard) Secrets(context.Context) ([]byte, error)                { return []byte("signing keys"), nil }
+func (oneShard) Format(context.Context) (int, error)                    { return domain.FloorFormat, nil }
 
 func (o oneShard) Snapshot(_ context.Context, s Shard, _ string) (io.ReadCloser, error) {
 	var stream bytes.Buffer
@@ -75,8 +76,6 @@ type testCluster struct {
 	cfg    config.Config
 	record *sharedRecord
 	now    time.Time
-	format int
-	file   memoryFile
 	owner  memoryFile
 	source oneShard
 	lost   []domain.ID // uploads that lack a file
@@ -85,7 +84,7 @@ type testCluster struct {
 func newTestCluster(t *testing.T) *testCluster {
 	cfg := config.Config{Data: t.TempDir(), BackupTo: filepath.Join(t.TempDir(), "backups"), BackupEvery: time.Hour,
 		BackupKeep: 2}
-	return &testCluster{t: t, id: "own", cfg: cfg, record: new(sharedRecord), format: domain.Format10,
+	return &testCluster{t: t, id: "own", cfg: cfg, record: new(sharedRecord),
 		now: time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC)}
 }
 
@@ -97,7 +96,6 @@ func (c *testCluster) leader() *Schedule {
 		Peers: func(context.Context) []ownership.Report { return nil }})
 	s, err := NewSchedule(ScheduleOptions{Config: c.cfg, Cluster: c.id, Record: c.record, Now: now, Ownership: guard,
 		Leads: func() bool { return true }, Finished: func() {}, Log: slog.New(slog.DiscardHandler),
-		Format: func() int { return c.format }, CatalogFile: &c.file,
 		Write: func(ctx context.Context, recipient string, to Archive) (Manifest, error) {
 			r, err := Begin(ctx, c.source, Options{Cluster: c.id, Shards: 1, Recipient: recipient, Now: now})
 			if err != nil {

@@ -38,26 +38,23 @@ func (w *world) backupFails() {
 }
 
 func TestProblemIsRepeatedWeeklyUntilTheAllClear(t *testing.T) {
-	for _, format := range []int{domain.Format8, domain.Format9, domain.Format10} {
-		w := newWorld(t)
-		w.format = format
-		w.backupSucceeds()
-		w.backupFails()
-		w.backupFails()
+	w := newWorld(t)
+	w.backupSucceeds()
+	w.backupFails()
+	w.backupFails()
+	w.run(w.backupLeader(), time.Minute, "chat: backup")
+
+	for _, age := range []string{"7 days", "14 days"} {
+		w.now = w.now.Add(6 * day)
+		w.run(w.backupLeader(), time.Minute)
+		w.now = w.now.Add(day)
 		w.run(w.backupLeader(), time.Minute, "chat: backup")
-
-		for _, age := range []string{"7 days", "14 days"} {
-			w.now = w.now.Add(6 * day)
-			w.run(w.backupLeader(), time.Minute)
-			w.now = w.now.Add(day)
-			w.run(w.backupLeader(), time.Minute, "chat: backup")
-			w.wantText("The last backup failed.", age+" old", "weekly reminder")
-		}
-
-		w.backupSucceeds()
-		w.run(w.backupLeader(), time.Hour, "chat: backup solved")
-		w.run(w.backupLeader(), time.Hour)
+		w.wantText("The last backup failed.", age+" old", "weekly reminder")
 	}
+
+	w.backupSucceeds()
+	w.run(w.backupLeader(), time.Hour, "chat: backup solved")
+	w.run(w.backupLeader(), time.Hour)
 }
 
 func TestBackupIsAnnouncedOnlyAfterItsRetryFails(t *testing.T) {
@@ -207,22 +204,19 @@ func TestRefusedLoginIsAnnouncedOnlyOnceConfirmed(t *testing.T) {
 }
 
 func TestNoAllClearByEmailWithoutAnAlert(t *testing.T) {
-	for _, format := range []int{domain.Format9, domain.Format10} {
-		w := newWorld(t)
-		w.format = format
-		w.chatDown = true
-		m := w.leader()
-		m.EmailFailed("554 refused", false)
-		w.run(m, time.Hour)
-		w.status.Nodes[0].DiskFree = 0
-		w.run(m, time.Second)
+	w := newWorld(t)
+	w.chatDown = true
+	m := w.leader()
+	m.EmailFailed("554 refused", false)
+	w.run(m, time.Hour)
+	w.status.Nodes[0].DiskFree = 0
+	w.run(m, time.Second)
 
-		m.EmailSent()
-		w.status.Nodes[0].DiskFree = 5 << 30
-		w.run(m, time.Minute)
-		w.run(w.leader(), 3*time.Hour)
-		if left := w.record.Announced.Problems; len(left) > 0 {
-			t.Errorf("format %d: %q are still announced", format, left)
-		}
+	m.EmailSent()
+	w.status.Nodes[0].DiskFree = 5 << 30
+	w.run(m, time.Minute)
+	w.run(w.leader(), 3*time.Hour)
+	if left := w.record.Announced.Problems; len(left) > 0 {
+		t.Errorf("%q are still announced", left)
 	}
 }

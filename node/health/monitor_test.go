@@ -19,7 +19,6 @@ import (
 type world struct {
 	t           *testing.T
 	now         time.Time
-	format      int
 	record      control.HealthRecord
 	file        []byte
 	status      domain.ClusterStatus
@@ -45,8 +44,8 @@ type world struct {
 }
 
 func newWorld(t *testing.T) *world {
-	return &world{t: t, now: time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC), format: domain.Format9, hasChat: true,
-		seen: map[domain.CommandID]bool{}, status: domain.ClusterStatus{Format: 9, Common: 9,
+	return &world{t: t, now: time.Date(2026, 3, 1, 0, 0, 0, 0, time.UTC), hasChat: true,
+		seen: map[domain.CommandID]bool{}, status: domain.ClusterStatus{Format: 12, Common: 12,
 			Nodes: []domain.NodeStatus{{Node: "n1", Alive: true, DiskFree: 5 << 30, DiskTotal: 10 << 30}}}}
 }
 
@@ -59,9 +58,6 @@ func (w *world) UpdateHealth(_ context.Context, change control.HealthRecord) err
 	}
 	w.record.Email.DiscardIfFuture(w.now)
 	w.record.Merge(change)
-	if w.format < domain.Format10 {
-		w.record.Announced.DeliveredAt = nil
-	}
 	return nil
 }
 
@@ -153,7 +149,7 @@ func TestEachProblemHasARemedyAndIsAnnouncedOnce(t *testing.T) {
 			w.credentials = []domain.Credential{{Kind: domain.CredentialKey, Pause: domain.Pause{Departure: domain.HolderBanned}}}
 		},
 		domain.CheckJobs:    func(w *world) { w.jobs = []domain.StoppedJob{{Cause: "SECRET"}} },
-		domain.CheckUpgrade: func(w *world) { w.status.Format = 8 },
+		domain.CheckUpgrade: func(w *world) { w.status.Format = 11 },
 		domain.CheckCluster: func(w *world) { w.status.Faults = []string{"SECRET"} },
 		domain.CheckLists: func(w *world) {
 			w.lists = rollout.ListUsage{Needed: 2, Share: 1, Lists: []rollout.ListSize{{Name: "SECRET", Size: 2}}}
@@ -310,24 +306,28 @@ func TestProbesAreFrequentOnlyWithoutAConnection(t *testing.T) {
 	}
 }
 
-func TestRecordSurvivesRestartsAndTheUpgradeBeforeFormat9(t *testing.T) {
-	w := newWorld(t)
-	w.format = domain.Format8
-	w.status.Nodes[0].DiskFree = 0
-	w.run(w.leader(), time.Minute, "chat: disk")
-	if w.record.Announced.Version != 0 {
-		t.Fatal("the record is in the control service before format 9")
+// Format 8 kept the whole record in a file, and format 9 the times of the announcements.
+func TestFileOfAnEarlierReleaseIsRead(t *testing.T) {
+	for name, inControl := range map[string]control.Announcements{
+		"format 8": {},
+		"format 9": {Version: 3, Problems: []string{"disk/n1"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t)
+			w.status.Nodes[0].DiskFree = 0
+			w.record.Announced = inControl
+			w.file = []byte(`{"Announced": {"Version": 3, "Problems": ["disk/n1"],
+				"DeliveredAt": {"disk": "2026-02-28T00:00:00Z"}}}`)
+			w.run(w.leader(), time.Minute)
+
+			w.status.Nodes[0].ProxyError = "unlisted"
+			w.run(w.leader(), time.Minute, "chat: proxy")
+
+			clear(w.seen)
+			w.file = nil // another node leads
+			w.run(w.leader(), time.Minute)
+		})
 	}
-
-	clear(w.seen)
-	w.run(w.leader(), time.Minute)
-	w.format = domain.Format9
-	w.status.Nodes[0].ProxyError = "unlisted"
-	w.run(w.leader(), time.Minute, "chat: proxy")
-
-	w.file = nil // another node does not know when they were delivered
-	w.run(w.leader(), time.Minute, "chat: disk", "chat: proxy")
-	w.run(w.leader(), time.Minute)
 }
 
 func TestBackupCheck(t *testing.T) {

@@ -31,7 +31,7 @@ func serviceOn(t *testing.T, h http.Handler) (*Service, *bytes.Buffer) {
 	guard := ownership.New(ownership.Options{File: new(memoryFile), Now: time.Now, Log: slog.New(slog.DiscardHandler),
 		Place: func() ownership.Place { return nil }, Peers: func(context.Context) []ownership.Report { return nil }})
 	s, err := New(Options{Directory: Directory{FS: vfs.NewMem(), Data: "data"}, Now: time.Now, Ownership: guard,
-		Log: slog.New(slog.NewTextHandler(log, nil)), Format: func() int { return domain.Format7 },
+		Log: slog.New(slog.NewTextHandler(log, nil)),
 		Config: config.Config{S3Endpoint: server.URL, S3Region: "test", S3Bucket: "images", S3AccessKey: "access",
 			S3SecretKey: "secret"}})
 	if err != nil {

@@ -1,30 +1,48 @@
 package jobs
 
 import (
+	"context"
 	"errors"
 	"log/slog"
+	"maps"
 	"runtime"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
+	"ticketing/actors/control"
 	"ticketing/domain"
 )
 
 var job = domain.Job{ID: "space-blog", Name: "The deletion of space blog", Stage: "first"}
 
-// machine is a disk and a clock that outlive processes.
+// machine is a store and a clock that outlive processes.
 type machine struct {
-	t    *testing.T
-	disk []byte
-	now  time.Time
+	t   *testing.T
+	now time.Time
+
+	mu    sync.Mutex
+	table control.JobTable // guarded by mu; replaced, never modified
 }
 
-func (m *machine) start() *Guard {
-	file := NewFile(m.disk, func(b []byte) error { m.disk = b; return nil }, func() time.Time { return m.now })
-	return New("n1", func() Store { return file }, slog.New(slog.DiscardHandler))
+func (m *machine) UpdateJobs(_ context.Context, cmd control.UpdateJobs) ([]control.JobRecord, error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	next := control.JobTable{}
+	maps.Copy(next, m.table)
+	m.table = next
+	return next.Apply(&cmd, m.now), nil
 }
+
+func (m *machine) Jobs() control.JobTable {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	return m.table
+}
+
+func (m *machine) start() *Guard { return New("n1", m, slog.New(slog.DiscardHandler)) }
 
 // crash starts a process that dies during work, and reports whether the job ran.
 func (m *machine) crash(job domain.Job, work func(g *Guard, progress func(uint64))) (ran bool) {
@@ -107,8 +125,8 @@ func TestErrorsCountOnceAMinute(t *testing.T) {
 		if !strings.HasSuffix(cause, tc.want) || (cause == "") != (tc.want == "") || seconds < 120 {
 			t.Errorf("%s: after %d s, the cause is %q", name, seconds, cause)
 		}
-		if string(m.disk) != "{}" {
-			t.Errorf("%s: left behind: %s", name, m.disk)
+		if left := m.Jobs(); len(left) > 0 {
+			t.Errorf("%s: left behind: %v", name, left)
 		}
 	}
 }

@@ -39,7 +39,7 @@ func TestTakingUpHoldsNothingUp(t *testing.T) {
 	rounds := make(chan struct{})
 	ctx, cancel := context.WithCancel(t.Context())
 	m := &Controller{control: c.control, registry: c.registry,
-		moderation: c.moderation, engine: e, console: c.console, shards: 1, log: c.log, format: c.format, now: c.now,
+		moderation: c.moderation, engine: e, console: c.console, shards: 1, log: c.log, now: c.now,
 		jobs: c.jobs,
 		leads: func() bool {
 			select {
