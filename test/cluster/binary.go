@@ -13,8 +13,8 @@ import (
 	"sync"
 	"testing"
 
+	"ticketing/domain"
 	"ticketing/internal/freeport"
-	"ticketing/runtime/wire"
 )
 
 // buildDir has the binary under test, if a test has needed it.
@@ -48,17 +48,15 @@ func Binary(tb testing.TB) string {
 	return path
 }
 
-// Next simulates the next release by building the same code with one more cluster format.
-func Next(tb testing.TB) string {
+// Previous returns the binary of the previous release that TICKETING_OLD_BINARY names. By default, it simulates that
+// release by building the same code without the newest cluster format. The build tag appears in its version string.
+func Previous(tb testing.TB) string {
 	tb.Helper()
-	return OfFormat(tb, wire.Formats().Newest+1)
-}
-
-// OfFormat builds the binary with a different newest cluster format. The build tag appears in its version string.
-func OfFormat(tb testing.TB, newest int) string {
-	tb.Helper()
-	return build(tb, fmt.Sprintf("-tags=format%d", newest),
-		fmt.Sprintf("-ldflags=-w -X ticketing/runtime/wire.linkedFormat=%d", newest))
+	if path := os.Getenv("TICKETING_OLD_BINARY"); path != "" {
+		return path
+	}
+	return build(tb, fmt.Sprintf("-tags=format%d", domain.FloorFormat),
+		fmt.Sprintf("-ldflags=-w -X ticketing/runtime/wire.linkedFormat=%d", domain.FloorFormat))
 }
 
 // Altered builds a variant of the binary with source as an additional file in package main, so that no other package is

@@ -37,9 +37,7 @@ func (c *Cluster) Status() (s domain.ClusterStatus, err error) {
 // alone reports whether a status is the local view of a node that cannot reach the control leader.
 func alone(s domain.ClusterStatus) bool {
 	return slices.ContainsFunc(s.Faults, func(f string) bool {
-		// Upgrade tests also run earlier releases, which use the second wording.
-		return strings.Contains(f, "control leader is unreachable") ||
-			strings.Contains(f, "leader of control cannot be reached")
+		return strings.Contains(f, "control leader is unreachable")
 	})
 }
 

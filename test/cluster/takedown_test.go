@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"ticketing/domain"
 )
 
 // TestTakeDown has a moderator remove comments while the programs of a cluster are exchanged, and while the node dies
@@ -14,7 +12,7 @@ import (
 // back.
 func TestTakeDown(t *testing.T) {
 	parallel(t)
-	before := OfFormat(t, domain.UndoFormat)
+	before := Previous(t)
 	c := Start(t, Options{Shards: shards, Program: before})
 	nodes := c.Nodes()
 	ada, bob := c.SignUp(nodes[0], "ada"), c.SignUp(nodes[0], "bob")

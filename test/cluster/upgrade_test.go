@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -15,30 +14,28 @@ import (
 
 // TestRollingUpgrade replaces the program of every node in turn, at half load, and back again in the middle. The new
 // program knows a cluster format that the old one does not; it is used only after the last node has the new program and
-// an operator said so, and from then on the old program is refused. TICKETING_OLD_BINARY names the program to begin
-// with, such as one of an earlier version.
+// an operator said so, and from then on the old program is refused. See [Previous] for the program to begin with.
 func TestRollingUpgrade(t *testing.T) {
 	parallel(t)
-	before, next := os.Getenv("TICKETING_OLD_BINARY"), Next(t)
+	before, next := Previous(t), ""
 	c := Start(t, Options{Shards: shards, Program: before})
 	l := c.NewLoad("upgrade")
-	from, to := c.WaitSettled().Format, wire.Formats().Newest+1
+	from, to := domain.FloorFormat, wire.Formats().Newest
 	rollUpgrade(t, c, l, before, next, from, to)
 	if t.Failed() {
 		return
 	}
 	away := c.Nodes()[2]
-	readEarlier := fmt.Sprintf("format %d; this program knows the formats", to) // the wording of earlier releases
 	read := fmt.Sprintf("format %d; this binary supports formats", to)
 	told := fmt.Sprintf("This cluster uses format %d, but the release on %s supports only formats", to, away.Name)
 	away.Stop()
 	c.raiseFormat(t, http.StatusOK)
 	l.during(t, 4, func() *Node { return c.anyBut(away) }, func() {
 		// it hears of the new format when it is here again: it reads it, or is told before
-		oldProgramIsRefused(t, c, away, before, next, read, readEarlier, told)
+		oldProgramIsRefused(t, c, away, before, next, read, told)
 	})
 	away.Stop()
-	oldProgramIsRefused(t, c, away, before, next, read, readEarlier) // its data know it
+	oldProgramIsRefused(t, c, away, before, next, read) // its data know it
 	fresh := c.Add()
 	fresh.Program = before
 	if code := fresh.refused(t, "a new node with the old program",
@@ -71,16 +68,13 @@ func rollUpgrade(t *testing.T, c *Cluster, l *Load, before, next string, from, t
 		}{{nodes[0], next}, {nodes[0], before}, {nodes[0], next}, {nodes[1], next}, {nodes[2], next}} {
 			c.exchange(t, step.node, step.program)
 			steps = append(steps, step.node.Name)
-			if step.node != nodes[2] && before == "" {
+			if step.node != nodes[2] {
 				if s := c.WaitSettled(); s.Format != from || s.Common != from {
 					t.Errorf("after %v: format %d, and all know %d", steps, s.Format, s.Common)
 				}
 			}
 			if step.program == next && step.node != nodes[2] {
 				c.raiseFormat(t, http.StatusConflict)
-				if from < domain.PlatformFormat {
-					c.platformWaits(t, step.node)
-				}
 			}
 		}
 	})
@@ -120,10 +114,9 @@ func (c *Cluster) exchange(t *testing.T, n *Node, program string) {
 // raiseFormat asks for what ticketing cluster upgrade asks, and expects a status.
 func (c *Cluster) raiseFormat(t *testing.T, want int) {
 	t.Helper()
-	for _, n := range c.Live() { // while programs are mixed, the old one does not know the question
+	for _, n := range c.Live() {
 		r, err := c.Operator().Do(t.Context(), n, http.MethodPost, "/api/cluster/format", nil)
-		if err == nil && (r.Status == http.StatusServiceUnavailable || r.Status == http.StatusNotFound ||
-			r.Status == http.StatusMethodNotAllowed) {
+		if err == nil && r.Status == http.StatusServiceUnavailable {
 			continue
 		}
 		if err != nil || r.Status != want {
@@ -133,16 +126,6 @@ func (c *Cluster) raiseFormat(t *testing.T, want int) {
 	}
 	if want == http.StatusOK {
 		t.Error("no node raises the format")
-	}
-}
-
-// platformWaits asks a node of the new program for what the old one does not know. It says what is to be done first.
-func (c *Cluster) platformWaits(t *testing.T, n *Node) {
-	t.Helper()
-	r, err := c.Operator().Do(t.Context(), n, http.MethodPost, "/api/backtests",
-		map[string]any{"rule": "spam", "digest": domain.Digest{1}})
-	if err != nil || r.Status != http.StatusConflict || !strings.Contains(string(r.Raw), "ticketing cluster upgrade") {
-		t.Errorf("a backtest in a cluster of an older format: %d %s, %v", r.Status, r.Raw, err)
 	}
 }
 

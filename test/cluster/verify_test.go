@@ -3,7 +3,6 @@ package cluster
 import (
 	"fmt"
 	"net/http"
-	"os"
 	"testing"
 
 	"github.com/cockroachdb/pebble/v2"
@@ -55,15 +54,14 @@ func TestVerifyFindsAlteredReplicas(t *testing.T) {
 	c.Audit().Has(l)
 }
 
-// No stage of a rolling upgrade raises an alarm. TICKETING_OLD_BINARY names the release to begin with.
+// No stage of a rolling upgrade raises an alarm.
 func TestVerifyDuringUpgrade(t *testing.T) {
 	parallel(t)
-	next := Next(t)
-	c := Start(t, Options{Shards: shards, Program: os.Getenv("TICKETING_OLD_BINARY")})
+	c := Start(t, Options{Shards: shards, Program: Previous(t)})
 	l := c.NewLoad("mixed")
 	l.during(t, 4, c.watchReady(t), func() {
 		for _, n := range c.Nodes() {
-			c.exchange(t, n, next)
+			c.exchange(t, n, "")
 			out, err := c.command(n, "cluster", "verify")
 			t.Log(out)
 			if err != nil {
