@@ -135,6 +135,9 @@ func (g *Handlers) Post(c *edge.Call, id domain.ID) (domain.Post, error) {
 
 func (g *Handlers) postFor(c *edge.Call, id domain.ID, in ViewerIn) (domain.Post, error) {
 	p, err := g.Services.Posts.Post(c.Context(), id)
+	if domain.KindOf(err) == domain.NotFound {
+		return p, edge.NotFound() // the same error as for a hidden post
+	}
 	if err != nil {
 		return p, domain.Wrap("gateway.post", err)
 	}

@@ -14,6 +14,9 @@ import (
 // ReadableTicket returns what the caller may read of a ticket and its timeline, or NotFound.
 func (c *Call) ReadableTicket(id domain.ID) (domain.TicketCase, error) {
 	found, err := c.Edge.Services.Tickets.Case(c.Context(), id)
+	if domain.KindOf(err) == domain.NotFound {
+		return domain.TicketCase{}, NotFound() // the same error as for a hidden ticket
+	}
 	if err != nil {
 		return domain.TicketCase{}, domain.Wrap("gateway.Case", err)
 	}
