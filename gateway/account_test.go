@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"strings"
 	"testing"
 	"time"
@@ -181,12 +182,20 @@ func TestPasswordMinimum(t *testing.T) {
 	s.anonymous().do("POST", "/api/users/signup", `{"email":"a@example.org","password":"fifteen charact"}`).want(201)
 }
 
+// noSanctions is a read model that has not received any sanction.
+type noSanctions struct{ domain.SanctionQuery }
+
+func (noSanctions) AccountSanctions(context.Context, domain.ID, time.Time) ([]domain.Sanction, error) {
+	return nil, nil
+}
+
 // Without a sanction to link to, the account page itself gives the reason for a suspension.
 func TestAccountPageExplainsSuspension(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	n := newNode(t)
+	n.SanctionLists = noSanctions{n.SanctionLists}
+	s := newSiteOf(t, n)
 	mod, eve := s.signedIn("mod", domain.RoleModerator), s.signedIn("eve", 0)
-
 	const suspension = `{"until":"2026-12-01T00:00:00Z","reason":"Insults."}`
 	mod.do("POST", "/api/users/"+eve.user.String()+"/suspend", suspension).want(200)
 	eve.do("GET", "/account", "").want(200).contains("Insults.")

@@ -32,13 +32,9 @@ var analyzed = fmt.Sprintf(`{"comment":{"text":%q},"languages":["en"],"requested
 
 // BenchmarkAnalyze is one request without the network; cpu-ns/op is what it takes of a processor.
 func BenchmarkAnalyze(b *testing.B) {
-	m := newMemory()
-	m.Scorer = shippedScorer(b)
-	g, err := New(edge.Config{Dev: true, Hosts: []string{"127.0.0.1"}}, m.Services, newKeyring(), nil,
-		slog.New(slog.DiscardHandler))
-	if err != nil {
-		b.Fatal(err)
-	}
+	n := newNode(b)
+	n.real.Scorer = shippedScorer(b)
+	g := unservedGateway(b, n, edge.Config{Dev: true, Hosts: []string{"127.0.0.1"}})
 	ctx := request(b, fmt.Sprintf("POST %s HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: %d\r\n\r\n%s", analyzePath, len(analyzed), analyzed))
 	benchRun(b, g, ctx, 200)
 	b.ReportAllocs()

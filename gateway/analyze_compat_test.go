@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/valyala/fasthttp"
 
@@ -121,7 +122,7 @@ func TestAnalyzeDropsUnsupportedAttributes(t *testing.T) {
 }
 
 func TestSuggestScoreFromSpans(t *testing.T) {
-	site, _ := scoringSite(t, "", func(c *edge.Config) { c.AnalyzeKeep = true })
+	site, _ := scoringSiteOf(t, newNode(t), "", func(c *edge.Config) { c.AnalyzeKeep = true })
 	suggest := func(scores string) response {
 		return site.anonymous().do("POST", "/v1alpha1/comments:suggestscore",
 			`{"comment":{"text":"Hi. Go away."},"attributeScores":{"TOXICITY":`+scores+`}}`)
@@ -130,8 +131,10 @@ func TestSuggestScoreFromSpans(t *testing.T) {
 	for scores, want := range map[string]float64{
 		`{` + spans + `}`: 1, `{"summaryScore":{"value":0.25},` + spans + `}`: 0.25, `{"summaryScore":{}}`: 0,
 	} {
+		site.clock.advance(time.Second)
 		suggest(scores).want(200)
-		if got := site.m.suggestions.all[len(site.m.suggestions.all)-1].Scores["TOXICITY"]; got != want {
+		stored := site.suggestions()
+		if got := stored[len(stored)-1].Scores["TOXICITY"]; got != want {
 			t.Errorf("%s is stored as %v", scores, got)
 		}
 	}

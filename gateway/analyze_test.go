@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -11,7 +10,6 @@ import (
 	"mime/multipart"
 	"reflect"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -25,17 +23,21 @@ import (
 
 const analyzePath = "/v1alpha1/comments:analyze"
 
-// scoringSite is a site whose rule toxicity is the tests' own, in a real host.
+// scoringSite is a [scoringSiteOf] the shared node.
 func scoringSite(t testing.TB, config string, change ...func(*edge.Config)) (*site, *host.Host) {
+	t.Helper()
+	return scoringSiteOf(t, sharedNode(t), config, change...)
+}
+
+// scoringSiteOf starts a gateway whose rule toxicity is the tests' own, in a real host.
+func scoringSiteOf(t testing.TB, n *testNode, config string, change ...func(*edge.Config)) (*site, *host.Host) {
 	t.Helper()
 	h := host.New(hosttest.NewSource(hosttest.Scores), host.Options{})
 	rule := domain.Rule{Name: "toxicity", Active: domain.DigestOf(hosttest.Scores), Config: []byte(config), Changed: 1}
 	s := scorer.New(scorer.Source{Rule: func() (domain.Rule, error) { return rule, nil }, Consult: h.Consult, Log: slog.New(slog.DiscardHandler), Now: time.Now})
 	t.Cleanup(func() { s.Close(); h.Close() })
-	m := newMemory()
-	m.Scorer = s
-	m.Suggestions = &m.suggestions
-	return newSiteOf(t, m, change...), h
+	n.Scorer = s
+	return newSiteOf(t, n, change...), h
 }
 
 // asked is a request for one attribute.
@@ -134,7 +136,9 @@ type googleError struct {
 
 // Every error is in the original's shape, whoever finds it, and has a detail: programs read the first without looking.
 func TestAnalyzeRefuses(t *testing.T) {
-	site, _ := scoringSite(t, "")
+	site, _ := scoringSiteOf(t, newNode(t), "")
+	const strict = `{"perspectiveDropIn":false}` // or unknown attributes are left out
+	site.signedIn("op", domain.RoleOperator).do("PATCH", "/api/site", strict, "If-Match", "*").want(200)
 	c := site.anonymous()
 	with := func(rest string) string { return `{"comment":{"text":"x"},` + rest + `}` }
 	var many []string
@@ -250,12 +254,12 @@ func TestAnalyzeWithoutKeys(t *testing.T) {
 
 // Nothing of a text is logged, by the server or for the rule, also when the rule fails on it: then the answer is an error, and no zero.
 func TestAnalyzeForgets(t *testing.T) {
-	site, h := scoringSite(t, "")
+	site, h := scoringSiteOf(t, newNode(t), "")
 	c := site.anonymous()
 	c.do("POST", analyzePath, asked("a secret idiot")).want(200)
 	wantGoogleError(t, "a failure", c.do("POST", analyzePath, asked("a secret boom")), 500, "INTERNAL", "our side")
 	c.do("POST", "/v1alpha1/comments:suggestscore", `{"comment":{"text":"a secret"},"attributeScores":{"TOXICITY":{"summaryScore":{"value":1}}}}`).want(200)
-	if strings.Contains(site.logs.String(), "secret") || len(site.m.suggestions.all) != 0 ||
+	if strings.Contains(site.logs.String(), "secret") || len(site.suggestions()) != 0 ||
 		len(h.Logs("toxicity", 10)) != 0 || len(h.Usage()) != 0 {
 		t.Errorf("%s\n%v %v", site.logs, h.Logs("toxicity", 10), h.Usage())
 	}
@@ -294,31 +298,14 @@ func TestAnalyzeBatch(t *testing.T) {
 	}
 }
 
-// suggestionStore stores suggested scores.
-type suggestionStore struct {
-	all []domain.Suggestion
-}
-
-func (k *suggestionStore) Suggest(_ context.Context, c domain.Suggest) error {
-	c.Suggestion.ID, c.Suggestion.At = domain.NewID(0, c.At, uint64(len(k.all))), c.At
-	k.all = append(k.all, c.Suggestion)
-	return nil
-}
-
-func (k *suggestionStore) Suggestions(_ context.Context, after domain.ID, limit int) ([]domain.Suggestion, error) {
-	from := 1 + slices.IndexFunc(k.all, func(s domain.Suggestion) bool { return s.ID == after })
-	return k.all[from:min(from+limit, len(k.all))], nil
-}
-
-func (k *suggestionStore) ForgetSuggestions(context.Context, domain.ForgetSuggestions) error {
-	k.all = nil
-	return nil
+// suggestions returns the stored suggestions, oldest first.
+func (s *site) suggestions() []domain.Suggestion {
+	return must(s.node.real.Suggestions.Suggestions(s.t.Context(), domain.ID{}, 100))
 }
 
 // What moderators say of a text is answered as the original did, and handed on as it was said.
 func TestSuggestScore(t *testing.T) {
-	site, _ := scoringSite(t, "", func(c *edge.Config) { c.AnalyzeKeep = true })
-	k := &site.m.suggestions.all
+	site, _ := scoringSiteOf(t, newNode(t), "", func(c *edge.Config) { c.AnalyzeKeep = true })
 	c := site.anonymous()
 	const path = "/v1alpha1/comments:suggestscore"
 	a := c.do("POST", path, `{"comment":{"text":"Go away."},"attribute_scores":{"TOXICITY":{"summaryScore":{"value":1}},"THREAT":{"summaryScore":{"value":0}}},
@@ -326,16 +313,22 @@ func TestSuggestScore(t *testing.T) {
 	if string(a.Body) != `{"clientToken":"comment:7"}`+"\n" {
 		t.Errorf("%s", a.Body)
 	}
-	want := domain.Suggestion{ID: domain.NewID(0, site.clock.now(), 0), At: site.clock.now(), Text: "Go away.", Scores: map[string]float64{"TOXICITY": 1, "THREAT": 0}, Language: "en", Community: "Coral:https://news.example.org"}
-	if len(*k) != 1 || !reflect.DeepEqual((*k)[0], want) || !want.Bad() {
-		t.Errorf("%+v", *k)
+	want := domain.Suggestion{At: site.clock.now(), Text: "Go away.", Scores: map[string]float64{"TOXICITY": 1, "THREAT": 0}, Language: "en", Community: "Coral:https://news.example.org"}
+	stored := site.suggestions()
+	if len(stored) != 1 {
+		t.Fatalf("%+v", stored)
+	}
+	want.ID = stored[0].ID
+	if !reflect.DeepEqual(stored[0], want) || !want.Bad() {
+		t.Errorf("%+v", stored)
 	}
 	for name, body := range map[string]string{"no score": `{"comment":{"text":"x"}}`, "a score of 2": `{"comment":{"text":"x"},"attributeScores":{"TOXICITY":{"summaryScore":{"value":2}}}}`} {
 		wantGoogleError(t, name, c.do("POST", path, body), 400, "INVALID_REQUEST", "score")
 	}
-	if len(*k) != 1 {
-		t.Errorf("%+v", *k)
+	if stored := site.suggestions(); len(stored) != 1 {
+		t.Errorf("%+v", stored)
 	}
+	site.clock.advance(time.Second)
 	c.do("POST", path, `{"comment":{"text":"Hello."},"attributeScores":{"TOXICITY":{"summaryScore":{"value":0}}}}`).want(200)
 	op := site.signedIn("op", domain.RoleOperator)
 	var page struct {

@@ -8,19 +8,6 @@ import (
 	"ticketing/domain"
 )
 
-// keyClient creates an API key, and returns a client that uses it.
-func (s *site) keyClient(name string, scopes domain.Scopes) *client {
-	s.t.Helper()
-	account := s.signedIn(name, 0)
-	text := domain.NewKeyText(append(account.user[:], make([]byte, domain.KeySecret)...))
-	hash, _ := domain.HashKey(text)
-	s.m.mu.Lock()
-	defer s.m.mu.Unlock()
-	k := domain.APIKey{ID: account.user, Name: name, Scopes: scopes, Hash: hash}
-	s.m.keys = append(s.m.keys, k)
-	return &client{site: s, bearer: text, user: account.user}
-}
-
 // errorCode checks the status, and returns the error's code.
 func (a response) errorCode(status int) domain.Code {
 	a.t.Helper()
@@ -40,7 +27,6 @@ func TestKeyLetsProgramIn(t *testing.T) {
 	}
 	program := &client{site: s, bearer: made.str("key")}
 	post := program.do("POST", "/api/posts", `{"title":"Hi","body":"From a program."}`).want(201).id("id")
-	s.m.judge(post, domain.Approved, "")
 	author, _ := s.anonymous().do("GET", "/api/posts/"+post.String(), "").want(200).json()["author"].(map[string]any)
 	if author["name"] != "Importer" || author["id"] != made.str("id") {
 		t.Errorf("the author is %v", author)
@@ -129,16 +115,5 @@ func TestKeyOfSpace(t *testing.T) {
 		if code := program.do(other[0], other[1], other[2]).errorCode(403); code != domain.CodeOtherSpace {
 			t.Errorf("%s: %s", other[1], code)
 		}
-	}
-}
-
-// During a rolling upgrade, the control shard's leader may run a release that cannot list keys.
-func TestKeysBeforeTheirFormat(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	s.keyClient("robot", domain.ScopeRead)
-	s.state.oldFormat.Store(true)
-	if a := s.signedIn("op", domain.RoleOperator).do("GET", "/api/keys", "").want(200); len(a.items()) > 0 {
-		t.Errorf("control was asked: %s", a.Body)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 func TestAssetsAreCompressed(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	path := regexp.MustCompile(`/assets/pico[^"]*`).FindString(string(s.browser().send("GET", "/", "").want(200).Body))
 	plain := s.anonymous().do("GET", path, "", "Accept-Encoding", "identity, gzip;q=0").want(200)
 	small := s.anonymous().do("GET", path, "", "Accept-Encoding", "br, gzip;q=0.5").want(200)
@@ -31,7 +31,7 @@ func TestAssetsAreCompressed(t *testing.T) {
 // While a cluster is upgraded, a page of one version asks a node of another for its files.
 func TestAssetsOfAnotherVersion(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	for _, file := range []string{"app.css", "app.js", "pico.min.css"} {
 		ext := path.Ext(file)
 		a := s.anonymous().do("GET", "/assets/"+strings.TrimSuffix(file, ext)+".0123456789abcdef"+ext, "").want(200)

@@ -35,9 +35,10 @@ func (*steppedBacktest) CancelBacktest(_ context.Context, _ domain.Principal, id
 // A real backtest can finish before a test has seen its progress or canceled it.
 func TestGoClientFollowsBacktest(t *testing.T) {
 	t.Parallel()
-	m, backtest := newMemory(), &steppedBacktest{}
-	m.Backtests = backtest
-	s := newSiteOf(t, m).quickly(func(*edge.Timing) {})
+	n := newNode(t)
+	backtest := &steppedBacktest{BacktestService: n.Backtests}
+	n.Backtests = backtest
+	s := newSiteOf(t, n).quickly(func(*edge.Timing) {})
 	c := s.signedIn("op", domain.RoleOperator).goClient()
 	id := domain.NewID(0, s.clock.now(), 1)
 

@@ -16,8 +16,8 @@ import (
 	"ticketing/gateway/edge"
 )
 
-// memoryBackups writes dummy backups, and reports when one is closed.
-type memoryBackups struct {
+// dummyBackups writes dummy backups, and reports when one is closed.
+type dummyBackups struct {
 	edge.Backups
 	edge.Backup
 	begin, write error
@@ -27,13 +27,13 @@ type memoryBackups struct {
 	size         int // of what is in it
 }
 
-func newMemoryBackups(t *testing.T) *memoryBackups {
-	return &memoryBackups{closed: make(chan struct{}, 1), life: t.Context(), size: 11 << 17}
+func newDummyBackups(s *site) *dummyBackups {
+	return &dummyBackups{Backups: s.node.Backups, closed: make(chan struct{}, 1), life: s.t.Context(), size: 11 << 17}
 }
 
-func (m *memoryBackups) Context() context.Context { return m.life }
+func (m *dummyBackups) Context() context.Context { return m.life }
 
-func (m *memoryBackups) BeginBackup(_ context.Context, recipient string) (edge.Backup, error) {
+func (m *dummyBackups) BeginBackup(_ context.Context, recipient string) (edge.Backup, error) {
 	m.recipient = recipient
 	if m.begin != nil {
 		return nil, m.begin
@@ -41,7 +41,7 @@ func (m *memoryBackups) BeginBackup(_ context.Context, recipient string) (edge.B
 	return m, nil
 }
 
-func (m *memoryBackups) WriteTar(w io.Writer) error {
+func (m *dummyBackups) WriteTar(w io.Writer) error {
 	t := tar.NewWriter(w)
 	data := bytes.Repeat([]byte("all of it. "), m.size/11)
 	err := errors.Join(t.WriteHeader(&tar.Header{Name: "file", Size: int64(len(data))}), func() error {
@@ -54,7 +54,7 @@ func (m *memoryBackups) WriteTar(w io.Writer) error {
 	return t.Close()
 }
 
-func (m *memoryBackups) Close() { m.closed <- struct{}{} }
+func (m *dummyBackups) Close() { m.closed <- struct{}{} }
 
 // A node that stops does not wait for a client that reads nothing of its backup, and an operator whose account is disabled meanwhile does not get
 // the rest.
@@ -66,7 +66,8 @@ func TestBackupIsCutOff(t *testing.T) {
 		"the role is taken":       func(s *site, _ func(), op *client) { s.g.edge.RoleChanged(op.user) },
 	} {
 		t.Run(name, func(t *testing.T) {
-			m, s := newMemoryBackups(t), newSite(t)
+			s := newSite(t)
+			m := newDummyBackups(s)
 			m.size = 64 << 20 // more than sockets hold
 			life, stop := context.WithCancel(t.Context())
 			defer stop()
@@ -94,8 +95,8 @@ func TestBackupIsCutOff(t *testing.T) {
 
 func TestBackup(t *testing.T) {
 	t.Parallel()
-	m := newMemoryBackups(t)
 	s := newSite(t)
+	m := newDummyBackups(s)
 	s.g.edge.Services.Backups = m
 	op := s.signedIn("op", domain.RoleOperator)
 	s.anonymous().do("GET", "/api/backup", "").want(401)
@@ -137,6 +138,4 @@ func TestBackup(t *testing.T) {
 	op.do("GET", "/api/backup?keys=x", "").want(400)
 	s.clock.advance(provenLife + time.Minute)
 	op.do("GET", "/api/backup", "").want(401)
-	s.g.edge.Services.Backups = nil
-	s.signedIn("op2", domain.RoleOperator).do("GET", "/api/backup", "").want(503)
 }

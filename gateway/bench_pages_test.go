@@ -1,7 +1,6 @@
 package gateway
 
 import (
-	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -11,29 +10,31 @@ import (
 )
 
 // seedThread writes 50 posts, and 50 comments to the last one, which it returns.
-func seedThread(m *memory) (post domain.ID) {
-	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
-	for i := range 50 {
-		post = domain.NewID(1, time.Now(), uint64(i))
-		m.Posts.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: post, Author: author,
-			Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
-		m.judge(post, domain.Approved, "")
+func seedThread(b *testing.B, n *testNode) (post domain.ID, author domain.Author) {
+	post, author = seedPosts(b, n, strings.Repeat("Some text. ", 30))
+	for range 50 {
+		seedComment(b, n, domain.CreateComment{
+			Post:   post,
+			Author: author,
+			Text:   strings.Repeat("Some words of a comment. ", 8),
+		})
 	}
-	for i := range 50 {
-		id := domain.NewID(1, time.Now(), uint64(1000+i))
-		m.Comments.CreateComment(context.Background(), domain.CreateComment{Meta: testMeta(time.Now()), ID: id,
-			Post: post, Author: author, Text: strings.Repeat("Some words of a comment. ", 8)})
-		m.judge(id, domain.Approved, "")
-	}
-	return post
+	return post, author
+}
+
+// seedComment gives a comment its ID and time, and writes it.
+func seedComment(b *testing.B, n *testNode, c domain.CreateComment) {
+	n.clock.advance(time.Second)
+	c.Meta = n.meta()
+	c.ID = domain.NewID(c.Post.Slot(), c.At, 2)
+	must(n.real.Comments.CreateComment(b.Context(), c))
+	n.waitIdle(b)
 }
 
 // BenchmarkPages is the server's time for the two pages that are asked for most, compression included.
 func BenchmarkPages(b *testing.B) {
-	g, m := benchGateway(b)
-	post := seedThread(m)
-	m.forum.freeze(b)
-	m.Site.(*memorySite).frozen = m.Site.Site()
+	g, n := benchGateway(b)
+	post, _ := seedThread(b, n)
 	for name, path := range map[string]string{"feed": "/", "thread": "/posts/" + post.String()} {
 		for _, language := range []string{"en", "de"} {
 			ctx := request(b, "GET "+path+" HTTP/1.1\r\nHost: bench\r\nAccept-Encoding: gzip\r\nAccept-Language: "+
@@ -54,17 +55,16 @@ func BenchmarkHighlighting(b *testing.B) {
 	const code = "func sum%d(values []int) (total int) {\n\tfor _, v := range values { // all of them\n\t\ttotal += v * 2\n" +
 		"\t}\n\tlog.Printf(\"the sum is %%d\", total)\n\treturn total\n}\n"
 	for _, language := range []string{"text", "go"} {
-		g, m := benchGateway(b)
-		post, author := seedThread(m), domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
-		for i := range 10 {
-			id := domain.NewID(1, time.Now().Add(-time.Minute), uint64(2000+i))
-			m.Comments.CreateComment(b.Context(),
-				domain.CreateComment{Meta: testMeta(time.Now().Add(-time.Minute)), ID: id,
-					Post: post, Author: author, Format: domain.Markdown,
-					Text: "Try this:\n```" + language + "\n" + fmt.Sprintf(code+code, i, i+10) + "```"})
-			m.judge(id, domain.Approved, "")
+		g, n := benchGateway(b)
+		post, author := seedPosts(b, n, strings.Repeat("Some text. ", 30))
+		for i := range 50 {
+			c := domain.CreateComment{Post: post, Author: author, Text: strings.Repeat("Some words of a comment. ", 8)}
+			if i%5 == 0 {
+				c.Format = domain.Markdown
+				c.Text = "Try this:\n```" + language + "\n" + fmt.Sprintf(code+code, i, i+1) + "```"
+			}
+			seedComment(b, n, c)
 		}
-		m.forum.freeze(b)
 		path := "GET /posts/" + post.String() + " HTTP/1.1\r\nHost: bench\r\n"
 		plain := request(b, path+"\r\n")
 		if g.edge.Handle(plain); strings.Contains(string(plain.Response.Body()), `<span class="k">`) != (language == "go") {

@@ -16,27 +16,56 @@ import (
 	"ticketing/test/testutil/hosttest"
 )
 
-// benchGateway is a gateway that no listener serves; handle is called directly.
-func benchGateway(b testing.TB) (*Gateway, *memory) {
-	b.Helper()
-	m := newMemory()
-	g, err := New(edge.Config{Dev: true, Hosts: []string{"bench"}}, m.Services, newKeyring(), nil,
-		slog.New(slog.DiscardHandler))
+// unservedGateway returns a gateway that has no listener, on a node's services without the wrappers of [faults].
+func unservedGateway(tb testing.TB, n *testNode, c edge.Config) *Gateway {
+	tb.Helper()
+	c.Now = n.clock.now
+	g, err := New(c, n.real, newKeyring(), n.node, slog.New(slog.DiscardHandler))
 	if err != nil {
-		b.Fatal(err)
+		tb.Fatal(err)
 	}
-	return g, m
+	return g
 }
 
-func benchToken(b *testing.B, g *Gateway, m *memory) string {
+// benchGateway returns an [unservedGateway] for the host "bench", and its new node.
+func benchGateway(tb testing.TB) (*Gateway, *testNode) {
+	tb.Helper()
+	n := newNode(tb)
+	return unservedGateway(tb, n, edge.Config{Dev: true, Hosts: []string{"bench"}}), n
+}
+
+func benchToken(b *testing.B, g *Gateway, n *testNode) string {
 	b.Helper()
-	now := time.Now()
-	u := domain.User{ID: domain.NewID(1, now, 1), Email: "bench@example.org", Name: "Bench", Roles: domain.RoleUser}
-	token, err := g.edge.Tokens.Issue(edge.ForAPI, domain.UserSession{User: u, Session: domain.Session{ID: domain.NewID(1, now, 2)}})
-	if err != nil {
-		b.Fatal(err)
+	return must(g.edge.Tokens.Issue(edge.ForAPI, n.signUp(b, "bench", 0)))
+}
+
+// seedPosts writes 50 posts by a new author, and returns the last one.
+func seedPosts(b *testing.B, n *testNode, body string) (last domain.ID, author domain.Author) {
+	author = domain.Author{ID: n.signUp(b, "Author", 0).User.ID, Name: "Author"}
+	for i := range 50 {
+		n.clock.advance(time.Second)
+		last = domain.NewID(1, n.clock.now(), 1)
+		must(n.real.Posts.CreatePost(b.Context(), domain.CreatePost{
+			Meta:   n.meta(),
+			ID:     last,
+			Author: author,
+			Title:  fmt.Sprint("Post ", i),
+			Body:   body,
+		}))
 	}
-	return token
+	n.waitIdle(b)
+	return last, author
+}
+
+// changingFeed reports a new version of the feed at every call.
+type changingFeed struct {
+	domain.QueryService
+	changes uint64
+}
+
+func (f *changingFeed) FeedVersion() uint64 {
+	f.changes++
+	return f.QueryService.FeedVersion() + f.changes
 }
 
 // run serves one request through every layer but the network.
@@ -72,14 +101,8 @@ func benchCPU(b *testing.B, serve func()) {
 
 // BenchmarkFeedPage compares a page that is kept, the 304 in its place, and one that is made anew because something has changed.
 func BenchmarkFeedPage(b *testing.B) {
-	g, m := benchGateway(b)
-	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
-	for i := range 50 {
-		id := domain.NewID(1, time.Now(), uint64(i))
-		m.Posts.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author,
-			Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 30)})
-		m.judge(id, domain.Approved, "")
-	}
+	g, n := benchGateway(b)
+	seedPosts(b, n, strings.Repeat("Some text. ", 30))
 	ctx := request(b, "GET /api/feed?limit=20 HTTP/1.1\r\nHost: bench\r\n\r\n")
 	b.Run("cached", func(b *testing.B) { benchCPU(b, func() { benchRun(b, g, ctx, 200) }) })
 	b.Run("unchanged", func(b *testing.B) {
@@ -93,17 +116,15 @@ func BenchmarkFeedPage(b *testing.B) {
 		benchCPU(b, func() { benchRun(b, g, known, 304) })
 	})
 	b.Run("rendered", func(b *testing.B) {
-		benchCPU(b, func() {
-			m.version++
-			benchRun(b, g, ctx, 200)
-		})
+		g.edge.Services.Query = &changingFeed{QueryService: n.real.Query}
+		benchCPU(b, func() { benchRun(b, g, ctx, 200) })
 	})
 }
 
 // BenchmarkThread is a post with 50 comments, in JSON.
 func BenchmarkThread(b *testing.B) {
-	g, m := benchGateway(b)
-	post := seedThread(m)
+	g, n := benchGateway(b)
+	post, _ := seedThread(b, n)
 	ctx := request(b, "GET /api/feed/"+post.String()+"?limit=50 HTTP/1.1\r\nHost: bench\r\n\r\n")
 	b.ReportAllocs()
 	for b.Loop() {
@@ -119,11 +140,12 @@ func (fixedComments) CreateComment(_ context.Context, c domain.CreateComment) (d
 }
 
 func BenchmarkPostComment(b *testing.B) {
-	g, m := benchGateway(b)
-	g.edge.Services.Comments = fixedComments{}
-	token := benchToken(b, g, m)
+	g, n := benchGateway(b)
+	g.edge.Services.Comments = fixedComments{n.real.Comments}
+	token := benchToken(b, g, n)
+	post, _ := seedPosts(b, n, "Some text.")
 	body := `{"text":"` + strings.Repeat("A comment of the usual length. ", 6) + `"}`
-	head := "POST /api/posts/" + domain.NewID(1, time.Now(), 9).String() + "/comments HTTP/1.1\r\nHost: bench\r\n" +
+	head := "POST /api/posts/" + post.String() + "/comments HTTP/1.1\r\nHost: bench\r\n" +
 		"Content-Type: application/json\r\nAuthorization: Bearer " + token + "\r\n" + fmt.Sprintf("Content-Length: %d\r\n", len(body))
 	for name, extra := range map[string]string{"plain": "", "with key": "Idempotency-Key: 0123456789abcdef\r\n"} {
 		b.Run(name, func(b *testing.B) {

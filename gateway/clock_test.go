@@ -11,12 +11,10 @@ func TestTokenOfForgottenRevocationIsRefused(t *testing.T) {
 	s := newSite(t)
 	c := s.anonymous()
 	s.clock.advance(3 * time.Hour)
-	c.do("POST", "/api/users/signup", signUpAnn).want(201)
+	user := c.do("POST", "/api/users/signup", signUpAnn).want(201).id("id")
 
 	s.clock.advance(-3 * time.Hour)
-	s.m.mu.Lock()
-	clear(s.m.sessions)
-	s.m.mu.Unlock()
+	s.node.endSessions(user)
 
 	s.clock.advance(3 * time.Hour)
 	c.do("GET", "/api/users/me", "").want(401)

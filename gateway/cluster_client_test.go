@@ -9,7 +9,6 @@ import (
 
 	goclient "ticketing/client"
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 	"ticketing/test/testutil/assert"
 )
 
@@ -17,9 +16,10 @@ import (
 // all other operations are tested in test/server/integrations.
 
 // clusterFaults has a stopped job and a failing health check.
-type clusterFaults struct{ domain.JobGuard }
-
-func (clusterFaults) StoppedJobs() []domain.StoppedJob { return nil }
+type clusterFaults struct {
+	domain.JobGuard
+	domain.HealthService
+}
 
 func (clusterFaults) RetryJob(_ context.Context, id string) error {
 	if id != "space-blog" {
@@ -36,16 +36,21 @@ func (f clusterFaults) CheckHealth(context.Context) domain.HealthReport {
 	return domain.HealthReport{Checks: domain.HealthChecks{f.EmailHealth()}}
 }
 
-func newFaultyCluster(t *testing.T) (s *site, operator *client) {
-	s = newSite(t)
-	s.m.seedDeadLetters(s.clock.now())
-	s.g.edge.Services.Jobs = clusterFaults{}
-	s.g.edge.Services.Checks = clusterFaults{}
-	return s, s.signedIn("op", domain.RoleOperator)
+// useFaultyCluster gives the gateway a new cluster with dead letters and [clusterFaults].
+func (s *site) useFaultyCluster() *threeNodes {
+	cluster := newThreeNodes(s.node)
+	cluster.seedDeadLetters(s.clock.now())
+	faults := clusterFaults{s.node.Jobs, s.node.Checks}
+	s.g.edge.Services.Cluster = cluster
+	s.g.edge.Services.Jobs = faults
+	s.g.edge.Services.Checks = faults
+	return cluster
 }
 
 func TestClusterExamples(t *testing.T) {
 	t.Parallel()
+	s := newSite(t)
+	operator := s.signedIn("op", domain.RoleOperator)
 	for _, op := range loadModel(t).Operations {
 		if !strings.HasPrefix(op.Path, "/api/cluster") {
 			continue
@@ -62,7 +67,7 @@ func TestClusterExamples(t *testing.T) {
 			}
 		}
 
-		_, operator := newFaultyCluster(t)
+		s.useFaultyCluster()
 		if got := operator.do(op.Method, target, ""); got.Status >= http.StatusMultipleChoices {
 			t.Errorf("%s: status %d: %s", op.ID, got.Status, got.Body)
 		}
@@ -71,22 +76,7 @@ func TestClusterExamples(t *testing.T) {
 
 // goClient returns a Go client with an access token for the same session.
 func (c *client) goClient() *goclient.Client {
-	c.t.Helper()
-	session, err := c.m.Users.Session(c.t.Context(), c.user, c.m.sessionOf(c.user))
-	if err != nil {
-		c.t.Fatal(err)
-	}
-
-	token, err := c.g.edge.Tokens.Issue(edge.ForAPI, session)
-	if err != nil {
-		c.t.Fatal(err)
-	}
-
-	signedIn, err := goclient.New("http://"+c.addr, goclient.Options{Token: token})
-	if err != nil {
-		c.t.Fatal(err)
-	}
-	return signedIn
+	return must(goclient.New("http://"+c.addr, goclient.Options{Token: c.accessToken()}))
 }
 
 func TestGoClientOnCluster(t *testing.T) {
@@ -99,7 +89,9 @@ func TestGoClientOnCluster(t *testing.T) {
 		}
 	}
 
-	s, operator := newFaultyCluster(t)
+	s := newSite(t)
+	cluster := s.useFaultyCluster()
+	operator := s.signedIn("op", domain.RoleOperator)
 	c := operator.goClient()
 
 	status, err := c.Cluster(ctx)
@@ -110,14 +102,15 @@ func TestGoClientOnCluster(t *testing.T) {
 
 	format, err := c.RaiseFormat(ctx)
 	check(err)
-	assert.Equal(t, "the returned and the stored format", []int{format, s.m.cluster.Format}, []int{2, 2})
+	assert.Equal(t, "the returned and the stored format", []int{format, cluster.status.Format},
+		[]int{domain.Format12, domain.Format12})
 
 	letters, err := c.DeadLetters(ctx, 5)
 	check(err)
 	assert.Equal(t, "dead letters", len(letters), 2)
 	assert.Equal(t, "the subject of an unknown event", letters[1].Subject, domain.ID{})
 	check(c.Redeliver(ctx, letters[0].ID))
-	assert.Equal(t, "dead letters after the delivery", len(s.m.deadLetters), 1)
+	assert.Equal(t, "dead letters after the delivery", len(cluster.deadLetters), 1)
 	check(c.RetryJob(ctx, "space-blog"))
 
 	report, err := c.Status(ctx)
@@ -129,13 +122,13 @@ func TestGoClientOnCluster(t *testing.T) {
 	}
 
 	check(c.Drain(ctx, "n2"))
-	assert.Equal(t, "the drained node", s.m.cluster.Nodes[1].State, domain.MemberDraining)
+	assert.Equal(t, "the drained node", cluster.status.Nodes[1].State, domain.MemberDraining)
 	check(c.Undrain(ctx, "n2"))
-	assert.Equal(t, "the undrained node", s.m.cluster.Nodes[1].State, domain.MemberUp)
+	assert.Equal(t, "the undrained node", cluster.status.Nodes[1].State, domain.MemberUp)
 	check(c.RemoveNode(ctx, "n2"))
-	assert.Equal(t, "the removed node", s.m.cluster.Nodes[1].State, domain.MemberLeaving)
+	assert.Equal(t, "the removed node", cluster.status.Nodes[1].State, domain.MemberLeaving)
 	check(c.RemoveDeadNode(ctx, "n3"))
-	assert.Equal(t, "the dead node", s.m.cluster.Nodes[2].State, domain.MemberRemoved)
+	assert.Equal(t, "the dead node", cluster.status.Nodes[2].State, domain.MemberRemoved)
 
 	err = c.RemoveDeadNode(ctx, "n1")
 	if e, ok := errors.AsType[*goclient.Error](err); !ok || e.Status != http.StatusConflict {
@@ -147,6 +140,6 @@ func TestGoClientOnCluster(t *testing.T) {
 		t.Errorf("removing a node with images: %v", err)
 	}
 	check(c.RemoveNodeWith(ctx, "n1", goclient.NodeRemoval{AcceptLoss: true}))
-	assert.Equal(t, "the node with images", s.m.cluster.Nodes[0].State, domain.MemberLeaving)
+	assert.Equal(t, "the node with images", cluster.status.Nodes[0].State, domain.MemberLeaving)
 	operator.do("DELETE", "/api/cluster/nodes/n1?acceptLoss=perhaps", "").want(http.StatusBadRequest)
 }

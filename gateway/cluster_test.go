@@ -10,7 +10,7 @@ import (
 
 func TestClusterStatus(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, cluster := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	a := op.do("GET", "/api/cluster", "").want(200)
 	nodes := a.json()["nodes"].([]any)
@@ -28,13 +28,13 @@ func TestClusterStatus(t *testing.T) {
 			t.Errorf("%s is no list: %s", list, a.Body)
 		}
 	}
-	s.m.down = true
+	cluster.down = true
 	op.do("GET", "/api/cluster", "").want(503)
 }
 
 func TestClusterMembers(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, _ := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	state := func(node string) string {
 		t.Helper()
@@ -76,10 +76,11 @@ func TestClusterMembers(t *testing.T) {
 // The format is raised once, and a second time it is refused as long as some node knows no newer one.
 func TestRaiseFormat(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, _ := newClusterSite(t)
+	s.state.oldFormat.Store(true)
 	op := s.signedIn("op", domain.RoleOperator)
 	a := op.do("POST", "/api/cluster/format", "", "Idempotency-Key", "raise-0001").want(200)
-	if strings.TrimSpace(string(a.Body)) != `{"format":2}` || !strings.Contains(s.logs.String(), "format raised") {
+	if strings.TrimSpace(string(a.Body)) != `{"format":12}` || !strings.Contains(s.logs.String(), "format raised") {
 		t.Errorf("%s", a.Body)
 	}
 	op.do("POST", "/api/cluster/format", "", "Idempotency-Key", "raise-0001").want(200)
@@ -90,12 +91,12 @@ func TestRaiseFormat(t *testing.T) {
 // Whoever delivers an event again finds it no more; one that still cannot be taken stays.
 func TestLetters(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, cluster := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	if a := op.do("GET", "/api/cluster/letters", "").want(200); strings.TrimSpace(string(a.Body)) != `{"items":[]}` {
 		t.Errorf("%s", a.Body)
 	}
-	s.m.seedDeadLetters(s.clock.now())
+	cluster.seedDeadLetters(s.clock.now())
 	items := op.do("GET", "/api/cluster/letters", "").want(200).json()["items"].([]any)
 	if l := items[0].(map[string]any); len(items) != 2 || l["id"] != "comments.3.moderation.1.512" || l["event"] != "Moderated" || l["error"] != "no room" || l["parkedAt"] != "2026-11-23T12:00:00Z" {
 		t.Errorf("%v", items)
@@ -118,13 +119,13 @@ func TestLetters(t *testing.T) {
 // A key names one change of one node: what is asked for again under it is the same, or is refused.
 func TestClusterKeys(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, cluster := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	const key = "Idempotency-Key"
 	op.do("POST", "/api/cluster/nodes/n2/drain", "", key, "key-0001").want(200)
 	op.do("POST", "/api/cluster/nodes/n2/undrain", "", key, "key-0002").want(200)
 	op.do("POST", "/api/cluster/nodes/n2/drain", "", key, "key-0001").want(200)
-	if st := s.m.cluster.Nodes[1].State; st != domain.MemberUp {
+	if st := cluster.status.Nodes[1].State; st != domain.MemberUp {
 		t.Errorf("a repeated request was done again: %v", st)
 	}
 	op.do("DELETE", "/api/cluster/nodes/n3", "", key, "key-0003").want(200)
@@ -134,7 +135,7 @@ func TestClusterKeys(t *testing.T) {
 // Whoever finds an unlocked screen must not be able to take nodes away.
 func TestClusterNeedsRecentPassword(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, _ := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	s.clock.advance(provenLife + time.Second)
 	op.do("GET", "/api/cluster", "").want(200)

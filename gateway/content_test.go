@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -15,23 +16,22 @@ func TestPostsLifecycle(t *testing.T) {
 	s := newSite(t)
 	ann, bob, mod := s.signedIn("ann", 0), s.signedIn("bob", 0), s.signedIn("mod", domain.RoleModerator)
 	s.anonymous().do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(401)
-	a := ann.do("POST", "/api/posts", `{"title":"A <title>","body":"line\nline"}`).want(201)
+	const body = "line\n" + heldText
+	a := ann.do("POST", "/api/posts", `{"title":"A <title>","body":`+quote(body)+`}`).want(201)
 	id := a.id("id")
 	path := "/api/posts/" + id.String()
-	if a.str("status") != "pending" || a.Header.Get("Location") != path || a.Header.Get("Position") != "posts/1@1:2" {
-		// two commands before it made users, and one each a session: the memory counts all
-		if !strings.HasPrefix(a.Header.Get("Position"), "posts/1@1:") {
-			t.Errorf("%v %s", a.Header, a.Body)
-		}
+	if a.str("status") != "pending" || a.Header.Get("Location") != path ||
+		!strings.Contains(a.Header.Get("Position"), "posts/0@") {
+		t.Errorf("%v %s", a.Header, a.Body)
 	}
 	ann.do("GET", path, "").want(200)
 	mod.do("GET", path, "").want(200)
 	bob.do("GET", path, "").want(404)
 	s.anonymous().do("GET", path, "").want(404)
 
-	s.m.judge(id, domain.Approved, "")
+	s.review(id, domain.OutcomeApprove, "")
 	b := s.anonymous().do("GET", path, "").want(200)
-	if b.str("status") != "approved" || b.Header.Get("ETag") != `"2"` {
+	if b.str("status") != "approved" || b.Header.Get("ETag") != `"3"` {
 		t.Errorf("%v %s", b.Header, b.Body)
 	}
 	ann.do("PATCH", path, `{"title":"New"}`).want(428)
@@ -41,20 +41,20 @@ func TestPostsLifecycle(t *testing.T) {
 	ann.do("PATCH", path, `{"title":"New","status":"approved"}`, "If-Match", `"1"`).want(400)
 	bob.do("PATCH", path, `{"title":"New"}`, "If-Match", `"1"`).want(403)
 	e := ann.do("PATCH", path, `{"title":"New"}`, "If-Match", `"1"`).want(200)
-	if e.str("title") != "New" || e.str("body") != "line\nline" || e.str("status") != "pending" || e.Header.Get("ETag") != `"3"` || e.str("editedAt") == "" {
+	if e.str("title") != "New" || e.str("body") != body || e.str("status") != "pending" || e.Header.Get("ETag") != `"4"` || e.str("editedAt") == "" {
 		t.Errorf("%v %s", e.Header, e.Body)
 	}
 	if p := bob.do("GET", path, "").want(200); p.str("title") != "A <title>" || p.str("status") != "approved" {
 		t.Errorf("others see the approved revision: %s", p.Body)
 	}
-	s.m.judge(id, domain.Rejected, "Too new.")
+	s.review(id, domain.OutcomeReject, "Too new.")
 	if p := ann.do("GET", path, "").want(200); p.str("reason") != "Too new." {
 		t.Errorf("%s", p.Body)
 	}
 	if p := bob.do("GET", path, "").want(200); p.str("reason") != "" {
 		t.Errorf("%s", p.Body)
 	}
-	ann.do("DELETE", path, "", "If-Match", `"3"`).want(204)
+	ann.do("DELETE", path, "", "If-Match", `"4"`).want(204)
 	ann.do("GET", path, "").want(404)
 	ann.do("DELETE", path, "", "If-Match", "*").want(404)
 	ann.do("GET", "/api/posts/not-an-id", "").want(404)
@@ -66,7 +66,7 @@ func TestCommentsLifecycle(t *testing.T) {
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	post, other := ann.post("One"), ann.post("Two")
 	base := "/api/posts/" + post.String() + "/comments"
-	a := bob.do("POST", base, `{"text":"Hello"}`).want(201)
+	a := bob.do("POST", base, `{"text":`+quote(heldText)+`}`).want(201)
 	id := a.id("id")
 	path := base + "/" + id.String()
 	if a.Header.Get("Location") != path || a.str("postId") != post.String() || id.Slot() != post.Slot() {
@@ -74,7 +74,7 @@ func TestCommentsLifecycle(t *testing.T) {
 	}
 	ann.do("GET", path, "").want(404)
 	bob.do("GET", path, "").want(200)
-	s.m.judge(id, domain.Approved, "")
+	s.review(id, domain.OutcomeApprove, "")
 	ann.do("GET", path, "").want(200)
 	ann.do("GET", "/api/posts/"+other.String()+"/comments/"+id.String(), "").want(404)
 	bob.do("PATCH", "/api/posts/"+other.String()+"/comments/"+id.String(), `{"text":"x"}`, "If-Match", "*").want(404)
@@ -84,15 +84,15 @@ func TestCommentsLifecycle(t *testing.T) {
 	if r.str("parentId") != id.String() {
 		t.Errorf("%s", r.Body)
 	}
-	bob.do("PATCH", path, `{"text":"Hello again"}`, "If-Match", `"1"`).want(200)
-	if got := ann.do("GET", path, "").want(200).str("text"); got != "Hello" {
+	bob.do("PATCH", path, `{"text":`+quote("Again: "+heldText)+`}`, "If-Match", `"1"`).want(200)
+	if got := ann.do("GET", path, "").want(200).str("text"); got != heldText {
 		t.Errorf("%s", got)
 	}
 	ann.do("DELETE", path, "", "If-Match", "*").want(403)
 	bob.do("DELETE", path, "").want(428)
-	bob.do("DELETE", path, "", "If-Match", `"3"`, "Idempotency-Key", "delete-0001").want(204)
-	bob.do("DELETE", path, "", "If-Match", `"3"`, "Idempotency-Key", "delete-0001").want(204)
-	bob.do("DELETE", path, "", "If-Match", `"3"`).want(404)
+	bob.do("DELETE", path, "", "If-Match", `"4"`, "Idempotency-Key", "delete-0001").want(204)
+	bob.do("DELETE", path, "", "If-Match", `"4"`, "Idempotency-Key", "delete-0001").want(204)
+	bob.do("DELETE", path, "", "If-Match", `"4"`).want(404)
 	bob.do("GET", path, "").want(404)
 	bob.do("POST", "/api/posts/"+domain.NewID(1, time.Now(), 1).String()+"/comments", `{"text":"x"}`).want(404)
 }
@@ -117,7 +117,6 @@ func TestLocale(t *testing.T) {
 			}
 			a := ann.do("POST", base, body, "Accept-Language", tc.header).want(201)
 			id := a.id("id")
-			s.m.judge(id, domain.Approved, "")
 			path := base + "/" + id.String()
 			for who, c := range map[string]*client{"author": ann, "moderator": mod} {
 				if got := c.do("GET", path, "").want(200).str("locale"); got != tc.want || a.str("locale") != tc.want {
@@ -133,18 +132,36 @@ func TestLocale(t *testing.T) {
 	ann.do("PATCH", "/api/posts/"+post.String(), `{"title":"x","locale":"en"}`, "If-Match", "*").want(400)
 }
 
+// commentsWithoutPosts has not received the events of any post, so it knows only a post that the command describes.
+type commentsWithoutPosts struct{ domain.CommentService }
+
+func (s commentsWithoutPosts) CreateComment(ctx context.Context, c domain.CreateComment) (domain.Created, error) {
+	if c.Known == nil {
+		return domain.Created{}, edge.NotFound()
+	}
+	return s.CommentService.CreateComment(ctx, c)
+}
+
+// queryWithoutPosts is a read model that has not received the events of any post.
+type queryWithoutPosts struct{ domain.QueryService }
+
+func (queryWithoutPosts) Thread(context.Context, domain.Viewer, domain.ID, domain.Page) (domain.ThreadPage, error) {
+	return domain.ThreadPage{}, edge.NotFound()
+}
+
 func TestCommentOnAPostThatCommentsDoesNotKnow(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	n := newNode(t)
+	n.Comments = commentsWithoutPosts{n.Comments}
+	n.Query = queryWithoutPosts{n.Query}
+	s := newSiteOf(t, n)
 	c := s.signedIn("ann", 0)
 	post := c.post("One")
-	s.m.unknown[post] = true
 	c.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":"x"}`).want(201)
 	if a := c.do("GET", "/api/feed/"+post.String(), "").want(200); a.json()["post"].(map[string]any)["title"] != "One" {
 		t.Errorf("%s", a.Body)
 	}
-	s.m.judge(post, domain.Rejected, "")
-	s.m.posts[post].ShownRev = 0
+	s.signedIn("mod", domain.RoleModerator).do("DELETE", "/api/posts/"+post.String(), "", "If-Match", "*").want(204)
 	c.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":"x"}`).want(404)
 }
 
@@ -181,7 +198,7 @@ func TestHostileJSON(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
-	before := len(s.m.posts)
+	before := len(s.node.posts())
 	deep := strings.Repeat("[", 10_000) + strings.Repeat("]", 10_000)
 	for _, tc := range []struct{ name, body string }{
 		{"unknown member", `{"title":"t","body":"b","role":"admin"}`},
@@ -212,7 +229,7 @@ func TestHostileJSON(t *testing.T) {
 	c.do("POST", "/api/posts", `title=t`, "Content-Type", "application/x-www-form-urlencoded").want(415)
 	c.do("POST", "/api/posts", `{"title":"t","body":"b"}`, "Content-Encoding", "gzip").want(415)
 	c.do("POST", "/api/posts", `{"title":"t","body":"`+strings.Repeat("x", edge.TextLimit)+`"}`).want(413)
-	if len(s.m.posts) != before {
+	if len(s.node.posts()) != before {
 		t.Error("something was stored")
 	}
 	c.do("POST", "/api/posts", `{"title":"t","body":"b"}`, "Content-Type", "Application/JSON; charset=utf-8").want(201)
@@ -241,7 +258,7 @@ func TestFeedPages(t *testing.T) {
 	for i := range 5 {
 		ann.post(fmt.Sprint("Post ", i))
 	}
-	ann.do("POST", "/api/posts", `{"title":"pending","body":"b"}`).want(201)
+	ann.do("POST", "/api/posts", `{"title":"held","body":`+quote(heldText)+`}`).want(201)
 	var titles []string
 	cursor := ""
 	for n := 0; n < 4; n++ {
@@ -260,9 +277,9 @@ func TestFeedPages(t *testing.T) {
 	if n := len(mod.do("GET", "/api/feed", "").want(200).items()); n != 6 {
 		t.Errorf("a moderator sees %d", n)
 	}
-	a := s.anonymous().do("GET", "/api/posts", "").want(200) // fills the cache
+	a := s.anonymous().do("GET", "/api/feed", "").want(200) // fills the cache
 	ann.post("Newest")
-	if b := s.anonymous().do("GET", "/api/posts", "").want(200); len(b.items()) != len(a.items())+1 {
+	if b := s.anonymous().do("GET", "/api/feed", "").want(200); len(b.items()) != len(a.items())+1 {
 		t.Error("the cache is stale")
 	}
 }
@@ -315,8 +332,9 @@ func TestPositionHeader(t *testing.T) {
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	p := c.do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(201).Header.Get("Position")
-	c.do("GET", "/api/feed", "", "Position", p).want(200)
-	for _, bad := range []string{"posts", "posts/1@1", "posts/1@1:x", "posts/-1@1:1", "Posts/1@1:1", "posts/01@1:1", "posts/1024@1:1", "nonsense/1@1:1", "posts/1@1:99999999999999999999"} {
+	c.do("GET", "/api/feed", "", "Position", p).want(200).stale(false)
+	c.do("GET", "/api/feed", "", "Position", "nonsense/1@1:1").want(200).stale(true) // a newer node may have the service
+	for _, bad := range []string{"posts", "posts/1@1", "posts/1@1:x", "posts/-1@1:1", "Posts/1@1:1", "posts/01@1:1", "posts/1024@1:1", "posts/1@1:99999999999999999999"} {
 		c.do("GET", "/api/feed", "", "Position", bad).want(400)
 	}
 }

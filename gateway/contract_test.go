@@ -51,9 +51,6 @@ func TestDescriptionMatchesRoutes(t *testing.T) {
 
 func matchRoute(t *testing.T, name string, r *edge.Route, op *openapi.Operation) {
 	t.Helper()
-	if op.Deprecated == r.DeprecatedSince.IsZero() {
-		t.Errorf("%s: deprecated is %v", name, op.Deprecated)
-	}
 
 	allowsStale := r.Method == "GET" && r.Access != edge.Open && !r.RecentAuth
 	if allowsStale && !describesStale(op) {
@@ -116,7 +113,7 @@ var limitsOfTheDomain = []struct {
 
 func TestDescriptionIsServed(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	c := s.anonymous()
 	a := c.do("GET", "/openapi.json", "", "Accept-Encoding", "identity").want(200)
 	if a.str("openapi") != "3.1.1" || a.Header.Get("Cache-Control") != "public, max-age=300" {

@@ -13,7 +13,7 @@ import (
 
 func TestOriginPatterns(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) {
+	s := newStatelessSite(t, func(c *edge.Config) {
 		c.Origins = []string{"https://*.example.org", "http://*.example.net:8080", "capacitor://localhost"}
 	})
 	for origin, allowed := range map[string]bool{
@@ -33,7 +33,7 @@ func TestOriginPatterns(t *testing.T) {
 
 func TestCORSHeaders(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
+	s := newStatelessSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	c := s.anonymous()
 	h := c.do("OPTIONS", "/api/posts", "", fromApp("Access-Control-Request-Method", "POST")...).want(204).Header
 	if allowed := strings.ToLower(h.Get("Access-Control-Allow-Headers")); !strings.Contains(allowed, "traceparent") {
@@ -55,7 +55,7 @@ func TestCORSHeaders(t *testing.T) {
 // A script can read why its request was refused, also when that happens before routing.
 func TestCORSOnEarlyErrors(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
+	s := newStatelessSite(t, func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	for _, tc := range []struct {
 		origin, path, more string
 		allowed            bool

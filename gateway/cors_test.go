@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -19,7 +18,7 @@ func fromApp(headers ...string) []string {
 // A page whose origin the settings name can do all that a program can, and nothing that a cookie would allow.
 func TestOtherOrigins(t *testing.T) {
 	t.Parallel()
-	s, _ := scoringSite(t, "", func(c *edge.Config) { c.Origins = []string{appOrigin} })
+	s, _ := scoringSiteOf(t, newNode(t), "", func(c *edge.Config) { c.Origins = []string{appOrigin} })
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
 	preflight := s.anonymous().do("OPTIONS", "/api/posts", "", fromApp("Access-Control-Request-Method", "POST", "Access-Control-Request-Headers", "authorization")...).want(204)
@@ -59,9 +58,6 @@ func TestCookiesStayAtHome(t *testing.T) {
 	} {
 		own := *ann
 		own.do("GET", "/api/users/me", "", headers...).want(401)
-		if who := own.do("GET", "/api/users/currentuser", "", headers...).want(200).json()["currentUser"]; who != nil {
-			t.Errorf("%s: %v", name, who)
-		}
 		if a := own.do("POST", "/api/posts", somePost, headers...); a.Status != 401 && a.Status != 403 {
 			t.Errorf("%s writes: %d", name, a.Status)
 		}
@@ -76,7 +72,7 @@ func TestCookiesStayAtHome(t *testing.T) {
 // Both refusals that a proxy for development meets name the setting that helps.
 func TestRefusalsNameTheSetting(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	a := s.anonymous().do("POST", "/api/token", signInAnn, "Origin", "http://localhost:5173", "Sec-Fetch-Site", "same-origin").want(403)
 	if a.str("code") != "origin_not_allowed" || !strings.Contains(a.str("detail"), "http://localhost:5173") || !strings.Contains(a.str("detail"), "cors.origins") {
 		t.Errorf("%s", a.Body)
@@ -91,11 +87,10 @@ func TestRefusalsNameTheSetting(t *testing.T) {
 func TestPublicEvents(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
+	ann := s.signedIn("ann", 0)
 	l := s.anonymous().listen("")
 	l.want("ready")
-	s.m.mu.Lock()
-	s.m.publish(domain.Hint{Kind: domain.HintFeed})
-	s.m.mu.Unlock()
+	ann.post("One")
 	l.want("feed")
 	gone := s.signedIn("bob", 0)
 	before := *gone

@@ -83,7 +83,7 @@ func TestScriptsNeedTheSessionsToken(t *testing.T) {
 
 // Row 59, and what is allowed.
 func TestSafeNext(t *testing.T) {
-	g, _ := benchGateway(t)
+	g := offline(t)
 	id := domain.NewID(1, time.Now(), 1).String()
 	for _, next := range []string{"/", "/posts/" + id, "/?cursor=abc", "/posts/" + id + "?cursor=a%20b"} {
 		if got := g.edge.SafeNext(next); got != next {
@@ -103,7 +103,7 @@ func TestSafeNext(t *testing.T) {
 }
 
 func FuzzSafeNext(f *testing.F) {
-	g, _ := benchGateway(f)
+	g := offline(f)
 	for _, s := range []string{"/", "//evil", `/\evil`, "/posts/x?y=z", "/%2f", "/?a=b&next=//evil"} {
 		f.Add(s)
 	}

@@ -3,6 +3,7 @@ package gateway
 import (
 	"context"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -29,10 +30,35 @@ func (s *stalledKeys) KeyOf(ctx context.Context, text domain.Digest) (domain.API
 	return s.Programs.KeyOf(ctx, text)
 }
 
+// stalledRules counts the external items that the rules have evaluated.
+type stalledRules struct {
+	domain.ModerationService
+	resume chan struct{} // if set, Judge waits until it is closed
+	judged atomic.Int64
+}
+
+func (s *stalledRules) Judge(ctx context.Context, m domain.Meta, texts []domain.JudgeText) ([]domain.Verdict, error) {
+	if s.resume != nil {
+		select {
+		case <-s.resume:
+		case <-ctx.Done():
+			return nil, &domain.Error{Kind: domain.Unavailable, Err: ctx.Err()}
+		}
+	}
+
+	verdicts, err := s.ModerationService.Judge(ctx, m, texts)
+	if err == nil {
+		s.judged.Add(int64(len(texts)))
+	}
+	return verdicts, err
+}
+
 func TestTimeoutCoversAuthentication(t *testing.T) {
 	t.Parallel()
-	m := newMemory()
-	s := newSiteOf(t, m)
+	n := newNode(t)
+	m := &stalledRules{ModerationService: n.Moderation}
+	n.Moderation = m
+	s := newSiteOf(t, n)
 	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"game","name":"Game"}`).want(201)
 	op.do("POST", "/api/spaces", `{"slug":"other","name":"Other"}`).want(201)
@@ -58,8 +84,8 @@ func TestTimeoutCoversAuthentication(t *testing.T) {
 
 	close(keys.quorum)
 	s.eventually("the stored item is evaluated", func() bool { return m.judged.Load() > 0 })
-	if n := m.judged.Load(); n != 1 {
-		t.Errorf("%d items were evaluated, want the one that is kept and authorized", n)
+	if judged := m.judged.Load(); judged != 1 {
+		t.Errorf("%d items were evaluated, want the one that is kept and authorized", judged)
 	}
 }
 
@@ -71,7 +97,7 @@ func (fullDisk) Judge(context.Context, domain.Meta, []domain.JudgeText) ([]domai
 
 func TestFallbackAppliesOnAFullDisk(t *testing.T) {
 	t.Parallel()
-	s := newSiteOf(t, newMemory())
+	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"game","name":"Game"}`).want(201)
 	s.g.edge.Services.Moderation = fullDisk{s.g.edge.Services.Moderation}
@@ -96,11 +122,13 @@ func TestFallbackAppliesOnAFullDisk(t *testing.T) {
 // While the rules are stalled, callers get their fallback action, and stored items are evaluated later. The backlog is
 // bounded.
 func TestJudgedLater(t *testing.T) {
-	m := newMemory()
-	m.stalled = make(chan struct{})
-	s := newSiteOf(t, m, func(c *edge.Config) { c.RequestTimeout = 100 * time.Millisecond })
+	n := newNode(t)
+	m := &stalledRules{ModerationService: n.Moderation, resume: make(chan struct{})}
+	n.Moderation = m
+	s := newSiteOf(t, n)
 	op := s.signedIn("op", domain.RoleOperator)
 	op.do("POST", "/api/spaces", `{"slug":"my-game","name":"My game"}`).want(201)
+	op = op.withTimeout(100 * time.Millisecond)
 	const judge, text = "/api/spaces/my-game/judge", `{"id":"7","text":"Hello.","author":{"id":"p4"},"keep":true,`
 	if a := op.do("POST", judge, text+`"onTimeout":"hold"}`).want(200); a.str("action") != "hold" {
 		t.Errorf("without timeoutMs: %s", a.Body)
@@ -112,6 +140,6 @@ func TestJudgedLater(t *testing.T) {
 			t.Fatal("there is no end to what waits")
 		}
 	}
-	close(m.stalled)
+	close(m.resume)
 	s.eventually("all is judged that was promised", func() bool { return m.judged.Load() >= promised })
 }

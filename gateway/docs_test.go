@@ -19,7 +19,7 @@ var (
 // scripts and styles forbids.
 func TestDocs(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	c := s.anonymous()
 	m := loadModel(t)
 	pages := map[string]string{"/docs": "", "/docs/schemas": "", "/docs/errors": "", "/docs/start": "", "/docs/versions": "", "/docs?q=token": ""}

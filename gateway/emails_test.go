@@ -16,23 +16,23 @@ func greylisted(t *testing.T) (*site, *mailtest.Server) {
 	s, mails := newMailSite(t)
 	s.anonymous().do("POST", "/api/users/signup", signUpAnn).want(201)
 	mails.Next()
-	s.eventually("what is sent is gone", func() bool { return s.m.queuedEmails() == 0 })
+	s.eventually("what is sent is gone", func() bool { return len(s.node.queuedEmails()) == 0 })
 	mails.Fail("ann@example.org", 450)
 	s.anonymous().do("POST", "/api/users/reset", `{"email":"ann@example.org"}`).want(202)
 	s.eventually("the mail waits", func() bool { return strings.Contains(s.logs.String(), "email delivery failed; will retry") })
 	return s, mails
 }
 
-// beside runs another node over what the first one has stored, some time later.
-func (s *site) beside(later time.Duration) *site {
+// takeOver starts another gateway some time later, which finds the stored emails.
+func (s *site) takeOver(later time.Duration) *site {
 	s.clock.advance(later)
-	return newSiteOf(s.t, s.m, func(c *edge.Config) { c.PublicURL, c.Now = "https://tickets.example.org", s.clock.now })
+	return s.beside(func(c *edge.Config) { c.PublicURL = "https://tickets.example.org" })
 }
 
 // What one node could not send yet, another one does, once, with a link that says how long it is still good.
 func TestMailOutlivesItsNode(t *testing.T) {
 	s, mails := greylisted(t)
-	other := s.beside(20 * time.Minute)
+	other := s.takeOver(20 * time.Minute)
 	m := mails.Next()
 	if !strings.Contains(m.Text, "open this link within 10 minutes") {
 		t.Errorf("%s", m.Text)
@@ -40,7 +40,7 @@ func TestMailOutlivesItsNode(t *testing.T) {
 	token := mailedToken(t, m, "/reset")
 	reset := `{"token":` + quote(token) + `,"password":"another long one"}`
 	other.anonymous().do("POST", "/api/users/reset/confirm", reset).want(200)
-	other.eventually("nothing waits any more", func() bool { return s.m.queuedEmails() == 0 })
+	other.eventually("nothing waits any more", func() bool { return len(s.node.queuedEmails()) == 0 })
 }
 
 // A link that nobody could open in time is not sent.
@@ -49,9 +49,9 @@ func TestMailComesTooLate(t *testing.T) {
 	for name, later := range map[string]time.Duration{"ends": life, "nearly": life - time.Minute} {
 		t.Run(name, func(t *testing.T) {
 			s, mails := greylisted(t)
-			other := s.beside(later)
+			other := s.takeOver(later)
 			other.eventually("it is given up", func() bool {
-				return strings.Count(other.logs.String(), "email dropped") == 1 && s.m.queuedEmails() == 0
+				return strings.Count(other.logs.String(), "email dropped") == 1 && len(s.node.queuedEmails()) == 0
 			})
 			if mails.Waiting() != 0 {
 				t.Error("it was sent")
@@ -63,15 +63,14 @@ func TestMailComesTooLate(t *testing.T) {
 // Nobody gets a mail twice because the node that was sending it ended before it could say so.
 func TestMailIsNotSentTwice(t *testing.T) {
 	s, mails := greylisted(t)
-	s.m.mu.Lock()
-	for id, m := range s.m.mails {
+	for _, m := range s.node.queuedEmails() {
 		m.Handed = true
-		s.m.mails[id] = m
+		m.Change++
+		must(0, s.node.real.Users.KeepMail(t.Context(), domain.KeepMail{Mail: m}))
 	}
-	s.m.mu.Unlock()
-	other := s.beside(time.Minute)
+	other := s.takeOver(time.Minute)
 	other.eventually("it is given up", func() bool {
-		return strings.Contains(other.logs.String(), "will not be retried") && s.m.queuedEmails() == 0
+		return strings.Contains(other.logs.String(), "will not be retried") && len(s.node.queuedEmails()) == 0
 	})
 	if mails.Waiting() != 0 {
 		t.Error("it was sent")
@@ -97,6 +96,9 @@ func TestSpacesAndMail(t *testing.T) {
 	s.g.TellWebhookOff(t.Context(), &domain.Webhook{ID: domain.ID{0, 6}, Space: "golf"})
 	s.g.TellWebhookOff(t.Context(), &domain.Webhook{ID: id, Space: "chess", URL: "https://hooks.example/TOKEN?k=TOKEN"})
 	m := mails.Next()
+	for m.To == "operator@example.org" { // the server's operator gets both
+		m = mails.Next()
+	}
 	if !strings.Contains(m.Text, "https://hooks.example was") || strings.Contains(m.Text, "TOKEN") {
 		t.Errorf("the webhook is not named by its host alone: %s", m.Text)
 	}

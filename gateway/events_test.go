@@ -126,28 +126,21 @@ func (s *site) streams() int {
 	return 0
 }
 
-func (s *site) hint(h domain.Hint) {
-	s.m.mu.Lock()
-	defer s.m.mu.Unlock()
-	s.m.publish(h)
-}
-
 // eventually waits for another goroutine to make a condition true.
 var eventually = poll.Until
 
 // free waits until no stream and no watch is left.
-func (s *site) free() {
+func (s *site) free(hints *scriptedHints) {
 	s.t.Helper()
 	eventually(s.t, "all streams are free", func() bool {
-		s.m.mu.Lock()
-		defer s.m.mu.Unlock()
-		return s.streams() == 0 && s.m.watches == 0
+		return s.streams() == 0 && hints.openWatches() == 0
 	})
 }
 
 func TestEvents(t *testing.T) {
 	t.Parallel()
-	s := newSite(t).quickly(func(*edge.Timing) {})
+	s, hints := newScriptedSite(t)
+	s.quickly(func(*edge.Timing) {})
 	ann := s.signedIn("ann", 0)
 	if a := ann.do("HEAD", "/api/events", "").want(200); len(a.Body) != 0 || s.streams() != 0 {
 		t.Error("HEAD opens a stream")
@@ -159,14 +152,14 @@ func TestEvents(t *testing.T) {
 	}
 	l.want("ready")
 	id := domain.NewID(1, time.UnixMilli(1), 2)
-	s.hint(domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: id, Status: domain.Rejected})
+	hints.publish(domain.Hint{Kind: domain.HintItem, Item: domain.KindComment, ID: id, Post: id, Status: domain.Rejected})
 	e := l.want("item")
 	if e.data["id"] != id.String() || e.data["kind"] != "comment" || e.data["status"] != "rejected" || e.data["postId"] != id.String() || e.id == "" {
 		t.Errorf("%+v", e)
 	}
 	l.stop()
-	s.hint(domain.Hint{Kind: domain.HintNotice})
-	s.hint(domain.Hint{Kind: domain.HintTicket, ID: id, State: domain.TicketOpen})
+	hints.publish(domain.Hint{Kind: domain.HintNotice})
+	hints.publish(domain.Hint{Kind: domain.HintTicket, ID: id, State: domain.TicketOpen})
 	again := ann.listen("", "Last-Event-ID", l.last) // what happened meanwhile comes first
 	again.want("ready")
 	if e := again.want("notice"); e.id != "" {
@@ -252,7 +245,7 @@ func TestStreamEnds(t *testing.T) {
 				}
 				return
 			}
-			s.hint(domain.Hint{Kind: domain.HintFeed})
+			s.signedIn("bob", 0).post("One")
 			stays.want("feed") // somebody else's goes on
 		})
 	}
@@ -264,24 +257,10 @@ func TestStreamAsksAgain(t *testing.T) {
 		name, reason string
 		change       func(s *site, c *client)
 	}{
-		{"the record is gone", "session", func(s *site, c *client) {
-			if err := s.m.Users.EndSession(context.Background(), domain.EndSession{User: c.user}); err != nil {
-				t.Error(err)
-			}
-		}},
+		{"the record is gone", "session", func(s *site, c *client) { s.node.endSessions(c.user) }},
 		{"the session is too old", "session", func(s *site, c *client) { s.clock.advance(domain.SessionIdle + time.Second) }},
-		{"the roles are others", "roles", func(s *site, c *client) {
-			s.m.mu.Lock()
-			defer s.m.mu.Unlock()
-			u := s.m.users[c.user]
-			u.Roles |= domain.RoleModerator
-			s.m.users[c.user] = u
-		}},
-		{"nobody knows", "stopping", func(s *site, c *client) {
-			s.m.mu.Lock()
-			defer s.m.mu.Unlock()
-			s.m.down = true
-		}},
+		{"the roles are others", "roles", func(s *site, c *client) { s.node.setRoles(c.user, domain.RoleModerator) }},
+		{"nobody knows", "stopping", func(s *site, c *client) { s.node.usersDown.Store(true) }},
 	} {
 		t.Run(tc.name, func(t *testing.T) {
 			s := newSite(t).quickly(func(k *edge.Timing) { k.Heartbeat, k.Recheck = 5*time.Millisecond, 10*time.Millisecond })
@@ -296,7 +275,8 @@ func TestStreamAsksAgain(t *testing.T) {
 
 // TestStalledReader: a client that does not read is given up, and holds neither a stream nor much memory.
 func TestStalledReader(t *testing.T) {
-	s := newSite(t).quickly(func(k *edge.Timing) { k.Write = 300 * time.Millisecond })
+	s, hints := newScriptedSite(t)
+	s.quickly(func(k *edge.Timing) { k.Write = 300 * time.Millisecond })
 	ann := s.signedIn("ann", 0)
 	nc, err := net.Dial("tcp", s.addr)
 	if err != nil {
@@ -310,16 +290,15 @@ func TestStalledReader(t *testing.T) {
 		t.Fatal(err)
 	}
 	eventually(t, "the stream is open", func() bool { return s.streams() == 1 })
+	flood := make([]domain.Hint, 2000)
+	for i := range flood {
+		flood[i] = domain.Hint{Kind: domain.HintFeed, ID: domain.NewID(1, time.UnixMilli(1), uint64(i))}
+	}
 	eventually(t, "the stream is given up", func() bool {
-		s.m.mu.Lock()
-		for i := range 2000 {
-			s.m.hints = append(s.m.hints, domain.Hint{Kind: domain.HintFeed, ID: domain.NewID(1, time.UnixMilli(1), uint64(i))})
-		}
-		s.m.publish(domain.Hint{Kind: domain.HintFeed})
-		s.m.mu.Unlock()
+		hints.publish(flood...)
 		return s.streams() == 0
 	})
-	s.free()
+	s.free(hints)
 	l := ann.listen("") // others are served
 	l.want("ready")
 }
@@ -327,15 +306,16 @@ func TestStalledReader(t *testing.T) {
 // TestStreamPanic: a panic while a stream is written ends that stream and nothing else.
 func TestStreamPanic(t *testing.T) {
 	t.Parallel()
-	s := newSite(t).quickly(func(*edge.Timing) {})
+	s, hints := newScriptedSite(t)
+	s.quickly(func(*edge.Timing) {})
 	ann := s.signedIn("ann", 0)
 	l := ann.listen("")
 	l.want("ready")
-	s.hint(domain.Hint{}) // of no kind: the test's watch panics
+	hints.publish(domain.Hint{}) // of no kind: the test's watch panics
 	if e, ok := l.next(); ok {
 		t.Errorf("%+v", e)
 	}
-	s.free()
+	s.free(hints)
 	ann.do("GET", "/api/feed", "").want(200)
 	if !strings.Contains(s.logs.String(), "panic in a stream") {
 		t.Error("the log does not tell")
@@ -348,15 +328,7 @@ func TestStreamPanic(t *testing.T) {
 func TestBearerStreamEndsWithItsToken(t *testing.T) {
 	s := newSite(t).quickly(func(k *edge.Timing) { k.Heartbeat = 5 * time.Millisecond })
 	ann := s.signedIn("ann", 0)
-	us, err := s.m.Users.Session(context.Background(), ann.user, sessionOf(ann.cookie))
-	if err != nil {
-		t.Fatal(err)
-	}
-	token, err := s.g.edge.Tokens.Issue(edge.ForAPI, us)
-	if err != nil {
-		t.Fatal(err)
-	}
-	l := (&client{site: s, bearer: token}).listen("")
+	l := (&client{site: s, bearer: ann.accessToken()}).listen("")
 	l.want("ready")
 	s.clock.advance(edge.TokenLife + time.Second)
 	l.wantEnd("session")

@@ -20,12 +20,12 @@ func TestKeptFeedIsTheViewers(t *testing.T) {
 			t.Error("the post is missing")
 		}
 	}
-	ann.do("POST", "/api/posts", `{"title":"pending","body":"b"}`).want(201)
+	ann.do("POST", "/api/posts", `{"title":"held","body":`+quote(heldText)+`}`).want(201)
 	for range 2 {
-		if !sees(ann, "pending") {
+		if !sees(ann, "held") {
 			t.Error("the author does not see the new post")
 		}
-		if sees(bob, "pending") || sees(s.anonymous(), "pending") {
+		if sees(bob, "held") || sees(s.anonymous(), "held") {
 			t.Error("others see it")
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"ticketing/domain"
 )
 
 var hiddenField = regexp.MustCompile(`<input type="hidden" name="([^"]+)" value="([^"]*)">`)
@@ -37,14 +39,14 @@ func TestTextOutlivesTheSession(t *testing.T) {
 			!strings.Contains(string(page.Body), "Your text will be restored") {
 			t.Fatalf("%s: %v %s", path, page.Header, page.Body)
 		}
-		posts, tickets := len(s.m.posts), len(s.m.tickets)
+		posts, tickets := len(s.node.posts()), len(s.node.tickets(domain.TicketFilter{}))
 		form := b.signIn(page, "ann@example.org").want(409)
 		if !strings.Contains(string(form.Body), "has not been submitted yet") ||
 			!strings.Contains(html.UnescapeString(string(form.Body)), text) {
 			t.Errorf("%s: %s", path, form.Body)
 		}
-		if !strings.Contains(string(form.Body), `action="`+path+`"`) || len(s.m.posts) != posts ||
-			len(s.m.tickets) != tickets {
+		if !strings.Contains(string(form.Body), `action="`+path+`"`) || len(s.node.posts()) != posts ||
+			len(s.node.tickets(domain.TicketFilter{})) != tickets {
 			t.Errorf("%s: the form leads elsewhere, or was sent", path)
 		}
 	}

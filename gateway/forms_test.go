@@ -44,6 +44,7 @@ func (b *browser) send(method, path, body string, headers ...string) response {
 	if err != nil {
 		b.t.Fatal(err)
 	}
+	b.awaitEffects(method, resp.StatusCode)
 	a := response{b.t, resp.StatusCode, resp.Header, all}
 	for _, k := range resp.Cookies() {
 		if b.cookies[k.Name] = k.Value; k.MaxAge < 0 || k.Value == "" {
@@ -119,7 +120,7 @@ func TestFormsCountOnce(t *testing.T) {
 	b.cookies["session"] = c.cookie
 	body := encoded(csrfField, b.token("/new"), keyField, "0123456789abcdef", "title", "Once", "body", "Only.")
 	first, second := b.send("POST", "/new", body).want(303), b.send("POST", "/new", body).want(303)
-	if first.Header.Get("Location") != second.Header.Get("Location") || len(s.m.posts) != 1 {
+	if first.Header.Get("Location") != second.Header.Get("Location") || len(s.node.posts()) != 1 {
 		t.Errorf("%v %v", first.Header, second.Header)
 	}
 	a := b.send("POST", "/new", encoded(csrfField, b.token("/new"), "title", " ", "body", "Kept & <safe>")).want(400)
@@ -141,8 +142,8 @@ func TestFormsCountOnceAfterAnUnknownOutcome(t *testing.T) {
 	}
 	unheard := func(path string, entered ...string) response {
 		page := b.send("GET", path, "").want(200)
-		b.m.dropReplies = true
-		defer func() { b.m.dropReplies = false }()
+		b.node.dropReplies.Store(true)
+		defer b.node.dropReplies.Store(false)
 		return send(path, page, entered...).want(503)
 	}
 	account := []string{"email", "ann@example.org", "name", "Ann", "password", "correct horse battery"}
@@ -150,8 +151,8 @@ func TestFormsCountOnceAfterAnUnknownOutcome(t *testing.T) {
 	post := []string{"title", "Once", "body", "Only."}
 	again := unheard("/new", post...)
 	send("/new", again, post...).want(303)
-	if len(b.m.users) != 1 || len(b.m.posts) != 1 {
-		t.Errorf("%d accounts, %d posts", len(b.m.users), len(b.m.posts))
+	if b.node.newAccounts() != 1 || len(b.node.posts()) != 1 {
+		t.Errorf("%d accounts, %d posts", b.node.newAccounts(), len(b.node.posts()))
 	}
 	if a := send("/new", again, "title", "Once", "body", "Twice.").want(422); !strings.Contains(string(a.Body), "already submitted this form") {
 		t.Errorf("whoever has changed the text reads %s", a.Body)

@@ -22,10 +22,8 @@ func FuzzRequest(f *testing.F) {
 	f.Add([]byte("GET /api/feed?limit=1&cursor=x HTTP/1.1\r\nHost: bench\r\nCookie: session=a.b.c; session=d\r\nIf-None-Match: \"1\"\r\nLast-Event-ID: 1\r\n\r\n"))
 	f.Add([]byte("POST /api/posts HTTP/1.1\r\nHost: bench\r\nOrigin: null\r\nContent-Type: multipart/form-data; boundary=x\r\nContent-Length: 5\r\n\r\n--x--"))
 	g, _ := benchGateway(f)
-	g.edge.Services.RuleEditor = noRevisions{}
-	g.edge.Services.Forum = noTopics{}
 
-	// These seeds fail if a public route needs a service that has no fake. A stream needs a real connection.
+	// Every public route is a seed, except the stream, which needs a real connection.
 	for _, r := range routetable.Load() {
 		if r.Access <= routetable.Anyone && r.Pattern != "/api/events" {
 			const rest = " HTTP/1.1\r\nHost: bench\r\nContent-Length: 0\r\n\r\n"
@@ -45,7 +43,7 @@ func FuzzRequest(f *testing.F) {
 		ctx.Init(&req, &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}, nil)
 		g.edge.Handle(&ctx)
 		switch status := ctx.Response.StatusCode(); {
-		case status == 501, status == 505, status == 503: // 503: this gateway has no health to be ready by
+		case status == 501, status == 505, status == 503:
 		case status >= 500 || status < 200:
 			t.Errorf("%d for %q: %s", status, b, ctx.Response.Body())
 		}
@@ -56,7 +54,3 @@ func FuzzRequest(f *testing.F) {
 		}
 	})
 }
-
-type noTopics struct{}
-
-func (noTopics) CountTopics(string) (topics, comments uint64) { return 0, 0 }

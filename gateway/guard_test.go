@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"ticketing/domain"
 	"ticketing/gateway/edge"
 )
 
@@ -51,7 +52,7 @@ func (s *site) raw(t *testing.T, in string) []int {
 
 func TestHead(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	a := s.anonymous().do("HEAD", "/api/feed", "").want(200)
 	if len(a.Body) != 0 {
 		t.Errorf("a body: %q", a.Body)
@@ -60,7 +61,7 @@ func TestHead(t *testing.T) {
 
 func TestMethodNotAllowedNamesMethods(t *testing.T) {
 	t.Parallel()
-	a := newSite(t).anonymous().do("DELETE", "/api/feed", "").want(405)
+	a := newStatelessSite(t).anonymous().do("DELETE", "/api/feed", "").want(405)
 	if got := a.Header.Get("Allow"); !strings.Contains(got, "GET") {
 		t.Errorf("Allow: %q", got)
 	}
@@ -97,7 +98,7 @@ func TestCrossOrigin(t *testing.T) {
 
 func TestRequestIDAndErrorBody(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	a := s.anonymous().do("GET", "/api/posts/zzz", "", "X-Request-Id", "my-request-1").want(404)
 	if a.Header.Get("Content-Type") != "application/problem+json" || a.str("requestId") != "my-request-1" || a.str("instance") != "/api/posts/zzz" {
 		t.Errorf("%v %s", a.Header, a.Body)
@@ -108,20 +109,27 @@ func TestRequestIDAndErrorBody(t *testing.T) {
 	}
 }
 
+type panickingPosts struct{ domain.PostService }
+
+func (panickingPosts) CreatePost(context.Context, domain.CreatePost) (domain.Created, error) {
+	panic("secret detail")
+}
+
 func TestPanicIsAnInternalError(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
-	s.m.posts = nil // createPost panics on the nil map
+	n := newNode(t)
+	n.Posts = panickingPosts{n.Posts}
+	s := newSiteOf(t, n)
 	c := s.signedIn("ann", 0)
 	a := c.do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(500)
-	if strings.Contains(string(a.Body), "nil map") || !strings.Contains(s.logs.String(), "nil map") {
+	if strings.Contains(string(a.Body), "secret detail") || !strings.Contains(s.logs.String(), "secret detail") {
 		t.Errorf("the panic belongs into the log, not into %s", a.Body)
 	}
 }
 
 func TestShutdownDoesNotWaitForSilentConnections(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = time.Hour, time.Hour })
+	s := newStatelessSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = time.Hour, time.Hour })
 	nc, err := net.Dial("tcp", s.addr)
 	if err != nil {
 		t.Fatal(err)
@@ -139,7 +147,7 @@ func TestShutdownDoesNotWaitForSilentConnections(t *testing.T) {
 // Load balancers ask by the node's address; the answer holds nothing that is not for everybody. An operator may ask the node that is here.
 func TestHostsThatAreAnswered(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) { c.Dev, c.Hosts = false, []string{"example.org"} })
+	s := newStatelessSite(t, func(c *edge.Config) { c.Dev, c.Hosts = false, []string{"example.org"} })
 	_, port, _ := net.SplitHostPort(s.addr)
 	for request, want := range map[string]int{
 		"GET /healthz HTTP/1.1\r\nHost: 10.1.2.3\r\n":                200,

@@ -11,7 +11,6 @@ import (
 	"net/http"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -47,37 +46,17 @@ func (c *clock) advance(d time.Duration) {
 	c.t = c.t.Add(d)
 }
 
-// A site is a running gateway with fake services.
+// A site is a running gateway in front of a real node. Features are tested on a whole server, in test/server.
 type site struct {
 	http  *http.Client // not shared, because closing idle connections would disturb parallel tests
 	t     testing.TB
 	g     *Gateway
-	m     *memory
+	node  *testNode
 	clock *clock
 	addr  string
 	logs  *logBuffer
 	state nodeState
 }
-
-// nodeState is the health that the node reports to the gateway.
-type nodeState struct {
-	edge.Health
-	behind            atomic.Bool
-	missesRevocations atomic.Bool
-	oldFormat         atomic.Bool // as during a rolling upgrade
-}
-
-func (*nodeState) Ready() (bool, any) { return true, nil }
-func (n *nodeState) Behind() bool     { return n.behind.Load() }
-
-func (n *nodeState) Format() int {
-	if n.oldFormat.Load() {
-		return domain.UndoFormat
-	}
-	return domain.Format12
-}
-
-func (n *nodeState) HearsOf(domain.ID) bool { return !n.missesRevocations.Load() }
 
 type logBuffer struct {
 	mu sync.Mutex
@@ -96,28 +75,33 @@ func (l *logBuffer) String() string {
 	return l.b.String()
 }
 
+// newSite starts a gateway on a new node.
 func newSite(t testing.TB, change ...func(*edge.Config)) *site {
 	t.Helper()
-	return newSiteOf(t, newMemory(), change...)
+	return newSiteOf(t, newNode(t), change...)
 }
 
-// newSiteOf starts a gateway with fakes that the test has prepared.
-func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
+// newStatelessSite starts a gateway for a test that stores nothing, and so can share its node.
+func newStatelessSite(t testing.TB, change ...func(*edge.Config)) *site {
 	t.Helper()
-	s := &site{t: t, m: m, clock: &clock{t: time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)}, logs: &logBuffer{}}
+	return newSiteOf(t, sharedNode(t), change...)
+}
+
+// newSiteOf starts a gateway on a node whose services the test may have wrapped.
+func newSiteOf(t testing.TB, n *testNode, change ...func(*edge.Config)) *site {
+	t.Helper()
+	s := &site{t: t, node: n, clock: n.clock, logs: &logBuffer{}, state: nodeState{Health: n.node}}
 	c := edge.Config{Dev: true, Now: s.clock.now}
 	if _, isTest := t.(*testing.T); isTest { // benchmarks measure the real cost
 		c.PasswordMemory = 64
 	}
 	s.http = &http.Client{Transport: &http.Transport{ExpectContinueTimeout: time.Minute}}
-	m.now = s.clock.now
-	m.seedCluster(s.clock.now())
 	for _, f := range change {
 		f(&c)
 	}
 	log := slog.New(slog.NewJSONHandler(s.logs, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	var err error
-	if s.g, err = New(c, s.m.Services, newKeyring(), &s.state, log); err != nil {
+	if s.g, err = New(c, n.Services, newKeyring(), &s.state, log); err != nil {
 		t.Fatal(err)
 	}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")
@@ -138,19 +122,8 @@ func newSiteOf(t testing.TB, m *memory, change ...func(*edge.Config)) *site {
 		if err := <-done; err != nil {
 			t.Error(err)
 		}
-		s.reportMissingFakes()
 	})
 	return s
-}
-
-// reportMissingFakes fails the test if a handler has called a service or a method that [memory] lacks. The gateway
-// turns that panic into a 500, which a test could overlook.
-func (s *site) reportMissingFakes() {
-	for line := range strings.Lines(s.logs.String()) {
-		if strings.Contains(line, "nil pointer dereference") {
-			s.t.Errorf("a handler panicked, probably in a method that has no fake: %s", line)
-		}
-	}
 }
 
 // awaitStart waits until the server accepts requests, because an earlier shutdown would block forever. Its request is
@@ -227,12 +200,21 @@ func (c *client) do(method, path, body string, headers ...string) response {
 		c.t.Fatal(err)
 	}
 	checkExchange(c.t, req, body, resp, b)
+	c.awaitEffects(method, resp.StatusCode)
 	for _, k := range resp.Cookies() {
 		if k.Name == "session" {
 			c.cookie = k.Value
 		}
 	}
 	return response{c.t, resp.StatusCode, resp.Header, b}
+}
+
+// awaitEffects waits for the effects of a request that may have written, so that a test can read them next.
+func (s *site) awaitEffects(method string, status int) {
+	s.t.Helper()
+	if refused := status/100 == 4; isUnsafe(method) && !refused {
+		s.node.waitIdle(s.t)
+	}
 }
 
 // want ends the test unless the response has the status.
@@ -288,52 +270,43 @@ func (a response) items() []any {
 // signedIn creates an account and a cookie session, without hashing a password.
 func (s *site) signedIn(name string, roles domain.Roles) *client {
 	s.t.Helper()
-	ctx := context.Background()
-	email := name + "@example.org"
-	at := s.clock.now()
-	id, _ := s.m.Users.UserID(ctx, email, at)
-	u, err := s.m.Users.SignUp(ctx, domain.SignUp{
-		Meta:  testMeta(at),
-		ID:    id,
-		Email: email,
-		Name:  name,
-		Roles: roles | domain.RoleUser,
-	})
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	us, err := s.m.Users.StartSession(ctx, domain.StartSession{
-		Meta: testMeta(at),
-		User: u.ID,
-		ID:   domain.NewID(u.ID.Slot(), at, edge.Entropy()),
-	})
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	cookie, err := s.g.edge.Tokens.Issue(edge.ForBrowser, us)
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	return &client{site: s, cookie: cookie, user: u.ID}
+	us := s.node.signUp(s.t, name, roles)
+	return &client{site: s, cookie: must(s.g.edge.Tokens.Issue(edge.ForBrowser, us)), user: us.User.ID}
 }
 
-func testMeta(at time.Time) domain.Meta {
-	return domain.Meta{ID: domain.NewCommandID(at, edge.Entropy()), At: at}
+// accessToken issues a bearer token for the session in the client's cookie.
+func (c *client) accessToken() string {
+	us := must(c.node.real.Users.Session(c.t.Context(), c.user, sessionOf(c.cookie)))
+	return must(c.g.edge.Tokens.Issue(edge.ForAPI, us))
 }
 
-// post creates an approved post.
+// beside starts a second gateway on the same node.
+func (s *site) beside(change ...func(*edge.Config)) *site {
+	s.t.Helper()
+	return newSiteOf(s.t, s.node, change...)
+}
+
+// withTimeout returns the client on a second gateway that has a request timeout. A short one would make the
+// preparation of a test fail on a busy machine.
+func (c *client) withTimeout(d time.Duration) *client {
+	c.t.Helper()
+	hurried := *c
+	hurried.site = c.beside(func(c *edge.Config) { c.RequestTimeout = d })
+	c.eventually("the session is confirmed", func() bool { return hurried.do("GET", "/api/users/me", "").Status == 200 })
+	return &hurried
+}
+
+// post creates an approved post. It advances the clock, because lists are sorted by time.
 func (c *client) post(title string) domain.ID {
 	c.t.Helper()
-	id := c.do("POST", "/api/posts", `{"title":`+quote(title)+`,"body":"A body."}`).want(201).id("id")
-	c.m.judge(id, domain.Approved, "")
-	return id
+	c.clock.advance(time.Millisecond)
+	return c.do("POST", "/api/posts", `{"title":`+quote(title)+`,"body":"A body."}`).want(201).id("id")
 }
 
 func (c *client) comment(post domain.ID, text string) domain.ID {
 	c.t.Helper()
-	id := c.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":`+quote(text)+`}`).want(201).id("id")
-	c.m.judge(id, domain.Approved, "")
-	return id
+	c.clock.advance(time.Millisecond)
+	return c.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":`+quote(text)+`}`).want(201).id("id")
 }
 
 func quote(s string) string {

@@ -6,7 +6,7 @@ import (
 
 func TestHealthAndMetrics(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	c := s.anonymous()
 	c.do("GET", "/healthz", "").want(200)
 	c.do("GET", "/readyz", "").want(200)

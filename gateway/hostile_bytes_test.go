@@ -121,7 +121,7 @@ func rawCases() []rawCase {
 
 // Rows 1 to 39: what cannot be read, or could be read in two ways, is refused in the one body of errors.
 func TestHostileBytes(t *testing.T) {
-	s := newSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = 3*time.Second, 300*time.Millisecond })
+	s := newStatelessSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = 3*time.Second, 300*time.Millisecond })
 	for _, tc := range rawCases() {
 		t.Run(tc.name, func(t *testing.T) {
 			t.Parallel()
@@ -147,7 +147,7 @@ var lenient = map[string]string{
 
 // What we accept and net/http refuses must have been looked at.
 func TestLikeNetHTTP(t *testing.T) {
-	s := newSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = 3*time.Second, 300*time.Millisecond })
+	s := newStatelessSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = 3*time.Second, 300*time.Millisecond })
 	other := &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }),
 		ReadTimeout: 3 * time.Second, IdleTimeout: 300 * time.Millisecond, ErrorLog: log.New(io.Discard, "", 0)}
 	ln, err := net.Listen("tcp", "127.0.0.1:0")

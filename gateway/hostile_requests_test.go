@@ -169,7 +169,7 @@ func testsIn(t *testing.T, folder string) map[string]bool {
 }
 
 func TestNoSecondRequest1(t *testing.T) {
-	s := newSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = 3*time.Second, 300*time.Millisecond })
+	s := newStatelessSite(t, func(c *edge.Config) { c.ReadTimeout, c.IdleTimeout = 3*time.Second, 300*time.Millisecond })
 	const smuggled = "GET /api/feed HTTP/1.1\r\nHost: HOST\r\n\r\n"
 	for _, order := range []string{"Content-Length: %d\r\nTransfer-Encoding: chunked\r\n", "Transfer-Encoding: chunked\r\nContent-Length: %d\r\n"} {
 		body := "0\r\n\r\n" + smuggled
@@ -265,7 +265,7 @@ func TestHostileSignUp51(t *testing.T) {
 	} {
 		s.anonymous().do("POST", "/api/users/signup", body).want(400)
 	}
-	if n := len(s.m.users); n != 0 {
+	if n := s.node.newAccounts(); n != 0 {
 		t.Errorf("%d accounts", n)
 	}
 }
@@ -293,10 +293,10 @@ func TestForeignItems63(t *testing.T) {
 	s := newSite(t)
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	ticket := ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help."}`).want(201).str("id")
-	pending := ann.do("POST", "/api/posts", `{"title":"pending","body":"b"}`).want(201).str("id")
+	held := ann.do("POST", "/api/posts", `{"title":"held","body":`+quote(heldText)+`}`).want(201).str("id")
 	nobody := domain.NewID(1, time.Now(), 7).String()
 	for _, path := range []string{"/api/tickets/", "/api/posts/"} {
-		theirs := map[string]string{"/api/tickets/": ticket, "/api/posts/": pending}[path]
+		theirs := map[string]string{"/api/tickets/": ticket, "/api/posts/": held}[path]
 		a, b := bob.do("GET", path+theirs, "", "X-Request-Id", "12345678").want(404), bob.do("GET", path+nobody, "", "X-Request-Id", "12345678").want(404)
 		if strings.ReplaceAll(string(a.Body), theirs, nobody) != string(b.Body) {
 			t.Errorf("what is somebody else's looks different from what is not there:\n%s\n%s", a.Body, b.Body)
@@ -339,7 +339,7 @@ func TestHostileUploads69(t *testing.T) {
 
 func TestFraming75(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	for _, path := range []string{"/", "/nothing", "/api/feed", "/api/nothing"} {
 		h := s.anonymous().do("GET", path, "", "Accept", "text/html").Header
 		if !strings.Contains(h.Get("Content-Security-Policy"), "frame-ancestors 'none'") || h.Get("X-Frame-Options") != "DENY" {
@@ -350,7 +350,7 @@ func TestFraming75(t *testing.T) {
 
 func TestLogInjection76(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) { c.Access = true })
+	s := newStatelessSite(t, func(c *edge.Config) { c.Access = true })
 	const line = `\n{\"level\":\"INFO\",\"msg\":\"forged\"}`
 	s.anonymous().do("POST", "/api/users/signin", `{"email":"`+line+`","password":"x"}`, "User-Agent", `a"}{"msg":"forged"`).want(401)
 	s.anonymous().do("GET", `/posts/%22%7D%7B%22msg%22:%22forged%22`, "", "X-Request-Id", `forged"}{`).want(404)
@@ -377,9 +377,9 @@ func (b brokenComments) CreateComment(ctx context.Context, _ domain.CreateCommen
 }
 
 func TestServiceDown78(t *testing.T) {
-	s := newSite(t, func(c *edge.Config) { c.RequestTimeout = 100 * time.Millisecond })
-	c := s.signedIn("ann", 0)
-	path := "/api/posts/" + c.post("One").String() + "/comments"
+	ann := newSite(t).signedIn("ann", 0)
+	path := "/api/posts/" + ann.post("One").String() + "/comments"
+	c := ann.withTimeout(100 * time.Millisecond)
 	for name, tc := range map[string]struct {
 		fail  func(context.Context) error
 		want  int
@@ -394,7 +394,7 @@ func TestServiceDown78(t *testing.T) {
 			return &domain.Error{Kind: domain.Unavailable, RetryAfter: 2 * time.Second, Err: ctx.Err()}
 		}, 503, "2"},
 	} {
-		s.g.edge.Services.Comments = brokenComments{s.m.Comments, tc.fail}
+		c.g.edge.Services.Comments = brokenComments{c.node.Comments, tc.fail}
 		a := c.do("POST", path, `{"text":"x"}`).want(tc.want)
 		if a.Header.Get("Retry-After") != tc.retry || strings.Contains(string(a.Body), "secret") || strings.Contains(string(a.Body), "deadline") {
 			t.Errorf("%s: %v %s", name, a.Header, a.Body)

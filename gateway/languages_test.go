@@ -14,7 +14,7 @@ import (
 func TestLanguageOfPages(t *testing.T) {
 	t.Parallel()
 	const german, english = `<html lang="de">`, `<html lang="en">`
-	s := newSite(t)
+	s := newStatelessSite(t)
 	b := s.browser()
 	speaks := func(who *browser, want string, headers ...string) {
 		t.Helper()
@@ -44,10 +44,10 @@ func TestLanguageOfPages(t *testing.T) {
 		t.Errorf("the API speaks %s", refused.Body)
 	}
 
-	s = newSite(t, func(c *edge.Config) { c.Language = "de" })
+	s = newStatelessSite(t, func(c *edge.Config) { c.Language = "de" })
 	speaks(s.browser(), german, "Accept-Language", "it")
 	speaks(s.browser(), english, "Accept-Language", "it, en;q=0.5")
-	_, err := New(Config{Dev: true, Language: "xx"}, s.m.Services, newKeyring(), &s.state, slog.Default())
+	_, err := New(Config{Dev: true, Language: "xx"}, s.node.Services, newKeyring(), &s.state, slog.Default())
 	if err == nil || !strings.Contains(err.Error(), "en, de") {
 		t.Errorf("an unknown language: %v", err)
 	}
@@ -56,7 +56,7 @@ func TestLanguageOfPages(t *testing.T) {
 // What is wrong with a form is said in the language of its page, with the numbers of this case.
 func TestFaultsInGerman(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	b := s.browser()
 	b.send("POST", "/language", encoded("language", "de")).want(303)
 	a := b.send("POST", "/signup", encoded("csrf_token", b.token("/signup"), "email", "nobody", "password",

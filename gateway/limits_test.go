@@ -161,7 +161,7 @@ func TestPipelinedRequestsAreCounted38(t *testing.T) {
 // A proxy that we trust and that was asked by plain HTTP gets what the plain listener answers.
 func TestPlainHTTPAtTheProxy(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) {
+	s := newStatelessSite(t, func(c *edge.Config) {
 		c.Dev, c.Hosts, c.Proxies = false, []string{"127.0.0.1"}, []netip.Prefix{netip.MustParsePrefix("127.0.0.1/32")}
 	})
 	noRedirects := &http.Client{Transport: s.http.Transport,
@@ -184,7 +184,7 @@ func TestPlainHTTPAtTheProxy(t *testing.T) {
 // One connection too many is refused like everything else, and costs the others nothing.
 func TestTooManyConnections(t *testing.T) {
 	t.Parallel()
-	s := newSite(t, func(c *edge.Config) { c.MaxConns = 8 })
+	s := newStatelessSite(t, func(c *edge.Config) { c.MaxConns = 8 })
 	var conns []net.Conn
 	for range 8 {
 		nc, err := net.Dial("tcp", s.addr)

@@ -13,7 +13,7 @@ import (
 // fit into the sockets' buffers, so sending fails unless the server keeps reading.
 func TestRefusalReachesClientThatIsStillSending(t *testing.T) {
 	t.Parallel()
-	s, data := newSite(t), strings.Repeat("x", 16<<20)
+	s, data := newStatelessSite(t), strings.Repeat("x", 16<<20)
 	length := fmt.Sprintf("Content-Length: %d\r\n", len(data))
 	for _, tc := range []struct {
 		name, path, headers string

@@ -5,7 +5,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/tls"
-	"fmt"
 	"io"
 	"log/slog"
 	"net"
@@ -14,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"ticketing/domain"
 	"ticketing/gateway/certificate"
 	"ticketing/gateway/edge"
 )
@@ -32,19 +30,16 @@ func BenchmarkListener(b *testing.B) {
 			name, c.TLS = "tls", certificate.Config(files, 0)
 		}
 		b.Run(name, func(b *testing.B) {
-			m := newMemory()
-			g, err := New(c, m.Services, newKeyring(), nil, slog.New(slog.DiscardHandler))
-			if err != nil {
-				b.Fatal(err)
-			}
-			fill(m)
+			n := newNode(b)
+			g := unservedGateway(b, n, c)
+			seedPosts(b, n, strings.Repeat("Some text. ", 10))
 			ln, err := net.Listen("tcp", "127.0.0.1:0")
 			if err != nil {
 				b.Fatal(err)
 			}
 			done := make(chan error, 1)
 			go func() { done <- g.Serve(ln) }()
-			request := []byte("GET /api/feed?limit=20 HTTP/1.1\r\nHost: bench\r\nAuthorization: Bearer " + benchToken(b, g, m) + "\r\n\r\n")
+			request := []byte("GET /api/feed?limit=20 HTTP/1.1\r\nHost: bench\r\nAuthorization: Bearer " + benchToken(b, g, n) + "\r\n\r\n")
 			b.SetParallelism(32)
 			begin := time.Now()
 			b.RunParallel(func(pb *testing.PB) { ask(b, pb, ln.Addr().String(), secure, request) })
@@ -58,16 +53,6 @@ func BenchmarkListener(b *testing.B) {
 				b.Error(err)
 			}
 		})
-	}
-}
-
-func fill(m *memory) {
-	author := domain.Author{ID: domain.NewID(1, time.Now(), 1), Name: "Author"}
-	for i := range 50 {
-		id := domain.NewID(1, time.Now(), uint64(i))
-		m.Posts.CreatePost(context.Background(), domain.CreatePost{Meta: testMeta(time.Now()), ID: id, Author: author,
-			Title: fmt.Sprint("Post ", i), Body: strings.Repeat("Some text. ", 10)})
-		m.judge(id, domain.Approved, "")
 	}
 }
 

@@ -17,9 +17,9 @@ func (anyWebhook) SetWebhook(_ context.Context, c domain.SetWebhook) (domain.Web
 
 func TestSecretsInURLsReachNoLog(t *testing.T) {
 	t.Parallel()
-	m := newMemory()
-	m.Webhooks = anyWebhook{}
-	s := newSiteOf(t, m)
+	n := newNode(t)
+	n.Webhooks = anyWebhook{n.Webhooks}
+	s := newSiteOf(t, n)
 	op := s.signedIn("op", domain.RoleOperator)
 
 	op.do("POST", "/api/webhooks", `{"url":"https://hooks.example.org/services/SECRET?key=SECRET"}`).want(201)

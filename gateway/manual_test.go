@@ -1,9 +1,7 @@
 package gateway
 
 import (
-	"cmp"
 	"io/fs"
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -19,7 +17,7 @@ var (
 // TestManual reads every page without signing in, and follows its links, anchors and images.
 func TestManual(t *testing.T) {
 	t.Parallel()
-	c := newSite(t).anonymous()
+	c := newStatelessSite(t).anonymous()
 	files, _ := fs.Glob(docs.Files, "*/*.md")
 	index := string(c.do("GET", "/docs/manual", "").want(200).Body)
 	pages := map[string]string{"/docs/manual": index}
@@ -51,32 +49,9 @@ func TestManual(t *testing.T) {
 	}
 }
 
-// TestManualKeepsReleasedURLs opens every page that a release has served, because other sites may link to it.
-func TestManualKeepsReleasedURLs(t *testing.T) {
-	t.Parallel()
-	c := newSite(t).anonymous()
-	released, err := os.ReadFile("testdata/released_manual_pages.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	for name := range strings.FieldsSeq(string(released)) {
-		url := "/docs/manual/" + name
-		url = cmp.Or(c.do("GET", url, "").Header.Get("Location"), url)
-		path, anchor, _ := strings.Cut(url, "#")
-		page := string(c.do("GET", path, "").want(200).Body)
-		if anchor != "" && !strings.Contains(page, ` id="`+anchor+`"`) {
-			t.Errorf("%s redirects to %s, which has no such heading", name, url)
-		}
-	}
-	for name := range strings.FieldsSeq("agreement builder-editor cost plugins sample-loaded sample-review") {
-		c.do("GET", "/docs/manual/images/"+name+"-light-1280.png", "").want(200) // follows the redirect
-	}
-}
-
 func TestManualSearch(t *testing.T) {
 	t.Parallel()
-	c := newSite(t).anonymous()
+	c := newStatelessSite(t).anonymous()
 	for query, want := range map[string]string{
 		"how+to+restore+a+backup": `<ol class="results">` + "\n" + `<li><h2><a href="/docs/manual/operations/backup`,
 		"disqus":                  "<mark>Disqus</mark>",

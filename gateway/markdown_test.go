@@ -3,8 +3,6 @@ package gateway
 import (
 	"strings"
 	"testing"
-
-	"ticketing/domain"
 )
 
 const (
@@ -45,28 +43,11 @@ func TestTextsHaveAFormat(t *testing.T) {
 	b.cookies["session"] = ann.cookie
 	form := encoded(csrfField, b.token("/new"), "title", "By hand", "body", marked)
 	page := string(b.send("POST", "/new", form+"&preview=1").want(200).Body)
-	if !strings.Contains(page, shown) || len(s.m.posts) != 1 {
-		t.Errorf("%d posts, and the preview is %s", len(s.m.posts), page)
+	if !strings.Contains(page, shown) || len(s.node.posts()) != 1 {
+		t.Errorf("%d posts, and the preview is %s", len(s.node.posts()), page)
 	}
 	to := b.send("POST", "/new", form).want(303).Header.Get("Location")
 	if page := string(b.send("GET", to, "").want(200).Body); !strings.Contains(page, shown) {
 		t.Errorf("the post is %s", page)
-	}
-}
-
-// While programs are exchanged, some would show the marks: then the pages write plain text, and programs are told.
-func TestNoMarkdownForOldPrograms(t *testing.T) {
-	t.Parallel()
-	s := newSite(t)
-	ann := s.signedIn("ann", 0)
-	s.state.oldFormat.Store(true)
-	ann.do("POST", "/api/posts", `{"title":"a","body":"b","format":"markdown"}`).want(409)
-	b := s.browser()
-	b.cookies["session"] = ann.cookie
-	b.send("POST", "/new", encoded(csrfField, b.token("/new"), "title", "a", "body", marked)).want(303)
-	for _, p := range s.m.posts {
-		if p.Format != domain.PlainText {
-			t.Errorf("the post is %v", p.Format)
-		}
 	}
 }

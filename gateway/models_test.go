@@ -82,7 +82,7 @@ func stepTrial(t *testing.T, op *client, cursor string) api.ModelTrial {
 func TestPolicyTrialAdvancesInSteps(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	models := &stubModels{onCall: func() { s.clock.advance(5 * time.Second) }}
+	models := &stubModels{ModelService: s.node.Models, onCall: func() { s.clock.advance(5 * time.Second) }}
 	s.g.edge.Services.Models = models
 	models.review(domain.Rejected, "bad one", "bad two", "subtle")
 	models.review(domain.Approved, "fine", "not bad", "down")
@@ -110,7 +110,7 @@ func TestPolicyTrialAdvancesInSteps(t *testing.T) {
 func TestPolicyTrialStopsWhenCallsFail(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
-	models := &stubModels{}
+	models := &stubModels{ModelService: s.node.Models}
 	s.g.edge.Services.Models = models
 	models.review(domain.Approved, slices.Repeat([]string{"down"}, 20)...)
 	trial := stepTrial(t, s.signedIn("op", domain.RoleOperator), "")
@@ -128,7 +128,7 @@ func (slowModels) AskModel(context.Context, domain.ModelDraft, *domain.Item) (do
 func TestModelTestNamesItsOwnTimeLimit(t *testing.T) {
 	t.Parallel()
 	op := newSite(t).signedIn("op", domain.RoleOperator)
-	op.g.edge.Services.Models = slowModels{}
+	op.g.edge.Services.Models = slowModels{op.node.Models}
 	for timeout, capped := range map[string]bool{"45": false, "120": true} {
 		body := `{"text":"Hello","endpoint":{"url":"https://model.example","timeoutSeconds":` + timeout + `}}`
 		response := string(op.do("POST", "/api/model-tests", body).want(200).Body)
@@ -151,9 +151,10 @@ func (savedModel) ModelEndpoints(context.Context) ([]domain.ModelEndpoint, error
 
 func TestModelTestStartsFromSavedSettings(t *testing.T) {
 	t.Parallel()
-	m, models := newMemory(), &stubModels{}
-	m.Models = savedModel{models}
-	op := newSiteOf(t, m).signedIn("op", domain.RoleOperator)
+	n := newNode(t)
+	models := &stubModels{ModelService: n.Models}
+	n.Models = savedModel{models}
+	op := newSiteOf(t, n).signedIn("op", domain.RoleOperator)
 
 	op.do("POST", "/api/model-tests", `{"endpoint":{"name":"guard","timeoutSeconds":120},"text":"Hi"}`).want(200)
 	op.do("POST", "/api/model-tests", `{"endpoint":{"url":"https://other.example"},"text":"Hi"}`).want(200)

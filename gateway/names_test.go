@@ -47,7 +47,6 @@ func TestFormerNamesAreNotShown(t *testing.T) {
 	mod, eve, bob := s.signedIn("mia", domain.RoleModerator), s.signedIn("Evelyn", 0), s.signedIn("bob", 0)
 	post := eve.post("Hello")
 	comment := eve.comment(post, "Hello again.").String()
-	s.m.judge(post, domain.Approved, "")
 	report := func(by *client) string {
 		return by.do("POST", "/api/tickets", `{"kind":"report","subjectKind":"comment","subject":"`+comment+
 			`","postId":"`+post.String()+`","text":"Rude."}`).want(201).str("id")
@@ -77,7 +76,6 @@ func TestRemovedAuthorIsNotOfferedForAReport(t *testing.T) {
 	ann, bob := s.anonymous(), s.signedIn("bob", 0)
 	ann.do("POST", "/api/users/signup", signUpAnn).want(201)
 	post := ann.post("Hello")
-	s.m.judge(post, domain.Approved, "")
 	offered := func() bool {
 		return strings.Contains(string(bob.do("GET", "/report?post="+post.String(), "").want(200).Body), `href="/people/`)
 	}

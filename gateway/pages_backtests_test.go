@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 	"ticketing/test/testutil/assert"
 )
 
@@ -44,21 +43,17 @@ type fixedReplay struct {
 
 func (r *fixedReplay) Replay(context.Context, domain.ID) (domain.Replay, error) { return r.replay, nil }
 
-func (*fixedReplay) Seen(context.Context, domain.ID) (domain.Item, error) {
-	return domain.Item{}, edge.NotFound()
-}
-
 func TestReplayPageExplainsDifferences(t *testing.T) {
 	t.Parallel()
-	m := newMemory()
-	stub := &fixedReplay{ModerationService: m.Moderation}
-	m.Moderation = stub
-	op := newSiteOf(t, m).signedIn("op", domain.RoleOperator)
-	op.post("Which bicycle?")
+	n := newNode(t)
+	stub := &fixedReplay{ModerationService: n.Moderation}
+	n.Moderation = stub
+	op := newSiteOf(t, n).signedIn("op", domain.RoleOperator)
+	decision := must(n.real.Moderation.Decisions(t.Context(), op.user, op.post("Which bicycle?")))[0]
 	shows := func(rule domain.RuleReplay, parts ...string) {
 		t.Helper()
-		stub.replay = domain.Replay{Decision: m.decisions[0], Same: rule.Same, Rules: []domain.RuleReplay{rule}}
-		op.do("GET", "/decisions/"+m.decisions[0].ID.String()+"/replay", "").want(200).contains(parts...)
+		stub.replay = domain.Replay{Decision: decision, Same: rule.Same, Rules: []domain.RuleReplay{rule}}
+		op.do("GET", "/decisions/"+decision.ID.String()+"/replay", "").want(200).contains(parts...)
 	}
 
 	fuel := domain.RuleReplay{Rule: "keeps", Same: true}

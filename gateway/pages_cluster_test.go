@@ -11,12 +11,12 @@ import (
 
 func TestClusterPage(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, cluster := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
-	s.m.cluster.Nodes[2].SeenAt = s.clock.now().Add(-3 * time.Minute)
-	s.m.cluster.Groups[1].Leader = ""
-	s.m.cluster.Groups[2].Replicas[1].Stage = domain.StageLearner
-	s.m.cluster.Groups[2].Replicas[1].Lag = 300
+	cluster.status.Nodes[2].SeenAt = s.clock.now().Add(-3 * time.Minute)
+	cluster.status.Groups[1].Leader = ""
+	cluster.status.Groups[2].Replicas[1].Stage = domain.StageLearner
+	cluster.status.Groups[2].Replicas[1].Lag = 300
 	body := string(op.do("GET", "/cluster", "").want(200).Body)
 	for _, part := range []string{
 		"The node n3 does not answer.", "unreachable for 3 minutes", "700 MiB of data, 50 GiB free", `href="/cluster/n1/drain"`, `href="/cluster/n3/give-up"`,
@@ -31,8 +31,8 @@ func TestClusterPage(t *testing.T) {
 			t.Errorf("the page has %q", part)
 		}
 	}
-	s.m.cluster.Faults = nil
-	s.m.cluster.Nodes[2].DiskUsed, s.m.cluster.Nodes[2].DiskFree = 0, 0 // nobody knows: that is no full disk
+	cluster.status.Faults = nil
+	cluster.status.Nodes[2].DiskUsed, cluster.status.Nodes[2].DiskFree = 0, 0 // nobody knows: that is no full disk
 	if body := string(op.do("GET", "/cluster", "").want(200).Body); !strings.Contains(body, "All nodes are reachable") ||
 		!strings.Contains(body, "<dd>unknown</dd>") || strings.Contains(body, "0 KiB free") {
 		t.Errorf("%s", body)
@@ -43,24 +43,24 @@ func TestClusterPage(t *testing.T) {
 
 func TestClusterPageShowsToleranceAndWarnings(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, cluster := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	page := func() string { return string(op.do("GET", "/cluster", "").want(200).Body) }
 	assert.Lacks(t, "an unknown tolerance", page(), "tolerate")
 
-	s.m.cluster.FailuresTolerated = new(0)
+	cluster.status.FailuresTolerated = new(0)
 	assert.Contains(t, "no tolerance", page(), "cannot tolerate a node failure")
 
-	s.m.cluster.FailuresTolerated = new(2)
-	s.m.cluster.Faults = nil
-	s.m.cluster.Warnings = []string{"A setting has no effect."}
+	cluster.status.FailuresTolerated = new(2)
+	cluster.status.Faults = nil
+	cluster.status.Warnings = []string{"A setting has no effect."}
 	assert.Contains(t, "a warning", page(), "tolerates 2 node failures", "1 problem", "A setting has no effect.")
 }
 
 // Nodes are changed by forms, after a page that asks.
 func TestClusterForms(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s, cluster := newClusterSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
 	b := s.browser()
 	b.cookies["session"] = op.cookie
@@ -77,7 +77,7 @@ func TestClusterForms(t *testing.T) {
 		if a := b.send("POST", tc.path, encoded(csrfField, token)).want(303); a.Header.Get("Location") != "/cluster" {
 			t.Errorf("%s leads to %s", tc.path, a.Header.Get("Location"))
 		}
-		if st := s.m.cluster.Nodes[1].State; st != tc.want {
+		if st := cluster.status.Nodes[1].State; st != tc.want {
 			t.Errorf("%s: the node is %v", tc.path, st)
 		}
 		if a := b.send("GET", "/cluster", "").want(200); !strings.Contains(string(a.Body), tc.notice) {
@@ -95,7 +95,8 @@ func TestClusterForms(t *testing.T) {
 
 func TestEveryClusterPage(t *testing.T) {
 	t.Parallel()
-	op := newSite(t).signedIn("op", domain.RoleOperator)
+	s, _ := newClusterSite(t)
+	op := s.signedIn("op", domain.RoleOperator)
 	for _, path := range []string{"", "/n1/drain", "/n1/undrain", "/n1/remove", "/n3/give-up"} {
 		op.do("GET", "/cluster"+path, "").want(200).contains("</html>")
 	}

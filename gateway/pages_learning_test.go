@@ -35,7 +35,8 @@ func (m *stubLearning) LessonOf(_ context.Context, _ domain.LearningKey, ids []d
 
 func TestLearningPageExplainsEachState(t *testing.T) {
 	t.Parallel()
-	s, m := newSite(t), &stubLearning{}
+	s := newSite(t)
+	m := &stubLearning{LearningService: s.node.Learning}
 	s.g.edge.Services.Learning = m
 	op, mod := s.signedIn("op", domain.RoleOperator), s.signedIn("mod", domain.RoleModerator)
 	outcome := func(name string) domain.Learning {
@@ -76,7 +77,8 @@ func TestLearningPageExplainsEachState(t *testing.T) {
 
 func TestTeachPageChoosesItsItem(t *testing.T) {
 	t.Parallel()
-	s, m := newSite(t), &stubLearning{}
+	s := newSite(t)
+	m := &stubLearning{LearningService: s.node.Learning}
 	s.g.edge.Services.Learning = m
 	mod := s.signedIn("mod", domain.RoleModerator)
 	for _, tc := range []struct {
@@ -96,11 +98,4 @@ func TestTeachPageChoosesItsItem(t *testing.T) {
 			t.Errorf("with %d yes answers, ?%s does not show %q", tc.yes, tc.query, tc.want)
 		}
 	}
-}
-
-func TestLearningNeedsItsService(t *testing.T) {
-	t.Parallel()
-	op := newSite(t).signedIn("op", domain.RoleOperator)
-	op.do("GET", "/api/learning", "").want(404)
-	op.do("GET", "/moderation/learning/spam", "").want(404)
 }

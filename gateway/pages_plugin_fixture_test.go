@@ -20,12 +20,13 @@ type pluginPages struct {
 }
 
 func newPluginPages(t *testing.T) *pluginPages {
-	plugins, backtests := &stubPlugins{}, &oneBacktest{}
-	m := newMemory()
-	m.Plugins = plugins
-	m.Backtests = backtests
-	m.RuleEditor = noRevisions{}
-	s := newSiteOf(t, m)
+	n := newNode(t)
+	plugins := &stubPlugins{PluginService: n.Plugins}
+	backtests := &oneBacktest{BacktestService: n.Backtests}
+	n.Plugins = plugins
+	n.Backtests = backtests
+	n.Cluster = newThreeNodes(n)
+	s := newSiteOf(t, n)
 	op := s.signedIn("op", domain.RoleOperator)
 
 	first := pluginVersion("v1", "first", op.user)
@@ -216,14 +217,4 @@ func (b *oneBacktest) Backtest(context.Context, domain.ID) (domain.Backtest, err
 
 func (b *oneBacktest) Backtests(context.Context, int) ([]domain.Backtest, error) {
 	return []domain.Backtest{b.backtest}, nil
-}
-
-type noRevisions struct{ domain.RuleEditor }
-
-func (noRevisions) Conditions(context.Context, string) (domain.Rule, error) {
-	return domain.Rule{}, nil
-}
-
-func (noRevisions) Revisions(context.Context, string, string) ([]domain.RuleRevision, error) {
-	return nil, nil
 }

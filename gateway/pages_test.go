@@ -1,6 +1,8 @@
 package gateway
 
 import (
+	"context"
+	"html"
 	"regexp"
 	"strings"
 	"testing"
@@ -16,7 +18,7 @@ func TestPages(t *testing.T) {
 	ann := s.signedIn("ann", 0)
 	post := ann.post(nasty)
 	first := ann.comment(post, nasty)
-	ann.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":"A reply","parentId":"`+first.String()+`"}`).want(201)
+	ann.do("POST", "/api/posts/"+post.String()+"/comments", `{"text":"A reply at bit.ly/abc","parentId":"`+first.String()+`"}`).want(201)
 	for _, path := range []string{"/", "/posts/" + post.String()} {
 		a := ann.do("GET", path, "").want(200)
 		if strings.Contains(string(a.Body), "<script>") || strings.Contains(string(a.Body), "<img") || !strings.Contains(string(a.Body), "&lt;script&gt;") {
@@ -30,11 +32,11 @@ func TestPages(t *testing.T) {
 		}
 	}
 	mine := ann.do("GET", "/posts/"+post.String(), "")
-	if !strings.Contains(string(mine.Body), `class="branch"`) || !strings.Contains(string(mine.Body), "badge pending") {
+	if !strings.Contains(string(mine.Body), `class="branch"`) || !strings.Contains(string(mine.Body), "badge held") {
 		t.Errorf("%s", mine.Body)
 	}
 	if public := s.anonymous().do("GET", "/posts/"+post.String(), ""); strings.Contains(string(public.Body), "A reply") {
-		t.Error("a pending comment is public")
+		t.Error("a held comment is public")
 	}
 	css := regexp.MustCompile(`/assets/app\.[0-9a-f]+\.css`).FindString(string(mine.Body))
 	if a := s.anonymous().do("GET", css, "").want(200); !strings.Contains(a.Header.Get("Cache-Control"), "immutable") {
@@ -63,7 +65,7 @@ func TestPagination(t *testing.T) {
 
 func TestErrorPages(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	s := newStatelessSite(t)
 	id := domain.NewID(1, s.clock.now(), 1).String()
 	for _, path := range []string{"/posts/" + id, "/nothing"} {
 		a := s.anonymous().do("GET", path, "", "Accept", "text/html").want(404)
@@ -91,7 +93,7 @@ func TestNavigationCounts(t *testing.T) {
 		return string(m[1])
 	}
 	post := ann.post("A post")
-	s.m.judge(ann.comment(post, "One."), domain.Rejected, "Because.")
+	s.review(ann.comment(post, heldText), domain.OutcomeReject, "Because.")
 	ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help!"}`).want(201)
 	for _, path := range []string{"/", "/tally", "/posts/" + post.String()} {
 		if a, m := count(ann, path, "n-unread"), count(mia, path, "n-waiting"); a != "1" || m != "1" {
@@ -103,21 +105,36 @@ func TestNavigationCounts(t *testing.T) {
 	}
 }
 
+// givenOutcomes replaces the rules' outcomes in every decision.
+type givenOutcomes struct {
+	domain.ModerationService
+	outcomes []domain.RuleOutcome
+}
+
+func (m *givenOutcomes) Decisions(ctx context.Context, author, subject domain.ID) ([]domain.Decision, error) {
+	all, err := m.ModerationService.Decisions(ctx, author, subject)
+	for i := range all {
+		all[i].Rules = m.outcomes
+	}
+	return all, err
+}
+
 // Only the author sees which rule held an item, and why.
 func TestWhyItWasHeld(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	n := newNode(t)
+	rules := &givenOutcomes{ModerationService: n.Moderation}
+	n.Moderation = rules
+	s := newSiteOf(t, n)
 	author, op := s.signedIn("author", 0), s.signedIn("op", domain.RoleOperator)
 	post := author.post("A thread")
 	path := "/posts/" + post.String()
-	id := author.comment(post, "Look here.")
+	held := must(n.real.Comments.Comment(t.Context(), author.comment(post, heldText)))
 	read := func(c *client) string { return string(c.do("GET", path, "").want(200).Body) }
-	s.m.judge(id, domain.Held, "It has a link.")
-	last := &s.m.decisions[len(s.m.decisions)-1]
-	last.Rules = []domain.RuleOutcome{{Rule: "spam", Version: "v9", Abstain: true}, {Rule: "links", Version: "v2",
+	rules.outcomes = []domain.RuleOutcome{{Rule: "spam", Version: "v9", Abstain: true}, {Rule: "links", Version: "v2",
 		Action: domain.ActionHold}, {Rule: "other", Version: "v3", Action: domain.ActionHold}}
 	for _, part := range []string{"Held for review. Others will see this once a moderator approves it. " +
-		"Reason: <bdi>It has a link.</bdi>", "by the rule <strong>Suspicious links</strong>."} {
+		"Reason: <bdi>" + html.EscapeString(held.Reason) + "</bdi>", "by the rule <strong>Suspicious links</strong>."} {
 		if page := read(author); !strings.Contains(page, part) {
 			t.Errorf("no %q in %s", part, page)
 		}
@@ -125,7 +142,7 @@ func TestWhyItWasHeld(t *testing.T) {
 	if strings.Contains(read(op), "by the rule") || strings.Contains(read(s.anonymous()), "links") {
 		t.Error("others read it, too")
 	}
-	last.Rules[1].Failure = "trap" // the reason says so, and the rule did not decide anything
+	rules.outcomes[1].Failure = "trap" // the reason says so, and the rule did not decide anything
 	if page := read(author); strings.Contains(page, "by the rule") || strings.Contains(page, " v2") {
 		t.Errorf("%s", page)
 	}

@@ -29,8 +29,8 @@ func (timedOutTuner) Tune(_ context.Context, _ domain.ID, _ string, q api.Tuning
 func TestPartialReportsRuleNothingOut(t *testing.T) {
 	t.Parallel()
 	c := newPluginPages(t)
-	c.g.edge.Services.Explanations = timedOutReports{}
-	c.g.edge.Services.Tuner = timedOutTuner{}
+	c.g.edge.Services.Explanations = timedOutReports{c.node.Explanations}
+	c.g.edge.Services.Tuner = timedOutTuner{c.node.Tuner}
 	b := c.backtest
 	b.State, b.Done, b.Total = domain.BacktestCancelled, 2, 7
 	b.Report = &domain.BacktestReport{Judged: 2}

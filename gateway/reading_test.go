@@ -44,7 +44,7 @@ func TestChoices(t *testing.T) {
 	nobody.do("GET", list+"?cursor="+first.str("next"), "").want(400)
 	for query, want := range map[string]string{
 		list + "": "a b c d", list + "?sort=oldest": "a b c d", list + "?author=" + bob.user.String(): "b d", list + "?ids=" + ids[0] + "," + ids[3]: "a d",
-		"/api/feed?author=" + ann.user.String(): "one", "/api/posts?ids=" + other.String() + "," + ids[0]: "two",
+		"/api/feed?author=" + ann.user.String(): "one", "/api/feed?ids=" + other.String() + "," + ids[0]: "two",
 	} {
 		if got := nobody.do("GET", query, "").texts(); got != want {
 			t.Errorf("%s: %s, want %s", query, got, want)

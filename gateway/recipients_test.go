@@ -14,7 +14,7 @@ func TestRecipientsInAPrivateForum(t *testing.T) {
 	owner := s.signedIn("owner", domain.RoleOperator)
 	owner.do("POST", "/api/spaces", `{"slug":"open","name":"Open","public":true}`).want(201)
 	_, err := s.g.edge.Services.Site.ChangeSite(t.Context(), domain.ChangeSite{
-		Meta:    testMeta(s.clock.now()),
+		Meta:    s.node.meta(),
 		By:      domain.Principal{Roles: domain.RoleOperator},
 		IfMatch: domain.AnyMatch,
 		Private: new(true),

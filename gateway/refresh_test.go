@@ -1,6 +1,8 @@
 package gateway
 
 import (
+	"bytes"
+	"context"
 	"crypto/ed25519"
 	"encoding/base64"
 	"strings"
@@ -24,9 +26,23 @@ func (s *site) trade(refresh string, headers ...string) response {
 	return s.anonymous().do("POST", "/api/token", `{"refreshToken":`+quote(refresh)+`}`, headers...)
 }
 
+// lastRefresh records what the gateway stores of the latest refresh token.
+type lastRefresh struct {
+	domain.UserService
+	hash []byte
+}
+
+func (u *lastRefresh) RefreshSession(ctx context.Context, c domain.RefreshSession) (domain.Refreshed, error) {
+	u.hash = c.New
+	return u.UserService.RefreshSession(ctx, c)
+}
+
 func TestRefresh(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	n := newNode(t)
+	stored := &lastRefresh{UserService: n.Users}
+	n.Users = stored
+	s := newSiteOf(t, n)
 	c, first := program(s)
 	for range 50 { // 12 hours and a half: idle time counts from the last use
 		s.clock.advance(edge.TokenLife)
@@ -38,10 +54,9 @@ func TestRefresh(t *testing.T) {
 		first, c.bearer = a.str("refreshToken"), a.str("accessToken")
 		c.do("GET", "/api/users/me", "").want(200)
 	}
-	for _, hash := range s.m.refresh {
-		if raw, _ := base64.RawURLEncoding.DecodeString(first); len(hash) != 32 || strings.Contains(string(raw), string(hash)) {
-			t.Error("what is stored is not a hash")
-		}
+	raw := must(base64.RawURLEncoding.DecodeString(first))
+	if len(stored.hash) != 32 || bytes.Contains(raw, stored.hash) {
+		t.Error("what is stored is not a hash")
 	}
 	s.clock.advance(domain.ProgramIdle - time.Second) // a phone in a drawer
 	first = s.trade(first).want(200).str("refreshToken")
@@ -124,11 +139,10 @@ func TestRefreshAgainWithKey(t *testing.T) {
 	if a.str("refreshToken") != b.str("refreshToken") {
 		t.Fatalf("%s\n%s", a.Body, b.Body)
 	}
-	(&client{site: s, bearer: b.str("accessToken")}).do("GET", "/api/users/me", "").want(200)
-	for _, r := range s.m.results {
-		if v, ok := r.value.(domain.Refreshed); ok && v.Session.Refreshes != 2 {
-			t.Errorf("%+v", v)
-		}
+	user := (&client{site: s, bearer: b.str("accessToken")}).do("GET", "/api/users/me", "").want(200).id("id")
+	session := must(s.node.real.Users.Session(t.Context(), user, sessionOf(b.str("accessToken"))))
+	if session.Session.Refreshes != 2 {
+		t.Errorf("%+v", session)
 	}
 	next := s.trade(b.str("refreshToken"), "Idempotency-Key", "refresh-0002").want(200)
 	s.trade(first, key...).want(401)
@@ -165,7 +179,7 @@ func TestRefreshRefusals(t *testing.T) {
 	s.anonymous().do("POST", "/api/token", `{"refreshToken":"x","email":"ann@example.org"}`).want(400)
 	s.anonymous().do("POST", "/api/token", `{"refreshToken":7}`).want(400)
 	next := s.trade(first).want(200).str("refreshToken") // none of these ended the session
-	s.m.down = true
+	s.node.usersDown.Store(true)
 	s.trade(next).want(503)
 }
 

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
@@ -63,8 +62,6 @@ func fieldText(value any) string {
 		return strings.Join(v.Names(), ",")
 	case edge.WidgetAccess:
 		return [...]string{edge.WidgetMembers: "members", edge.WidgetGuests: "guests"}[v]
-	case time.Time:
-		return v.Format(time.DateOnly)
 	}
 	if v := reflect.ValueOf(value); v.Kind() == reflect.Func {
 		return funcNoise.ReplaceAllString(path.Base(runtime.FuncForPC(v.Pointer()).Name()), "")

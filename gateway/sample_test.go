@@ -34,9 +34,9 @@ func (leaderlessPosts) Post(ctx context.Context, _ domain.ID) (domain.Post, erro
 
 func TestProductionHomePageDoesNotWaitForTheSample(t *testing.T) {
 	t.Parallel()
-	m := newMemory()
-	m.Services.Posts = leaderlessPosts{m.Services.Posts}
-	s := newSiteOf(t, m, func(c *edge.Config) {
+	n := newNode(t)
+	n.Posts = leaderlessPosts{n.Posts}
+	s := newSiteOf(t, n, func(c *edge.Config) {
 		c.Dev, c.Hosts, c.RequestTimeout = false, []string{"127.0.0.1"}, time.Hour
 	})
 

@@ -31,15 +31,12 @@ func TestSignUpSignInSignOut(t *testing.T) {
 			t.Errorf("no %s in %s", part, set)
 		}
 	}
-	if me := c.do("GET", "/api/users/currentuser", "").want(200).json()["currentUser"].(map[string]any); me["id"] != a.str("id") || me["createdAt"] != a.str("createdAt") {
+	if me := c.do("GET", "/api/users/me", "").want(200).json(); me["id"] != a.str("id") || me["createdAt"] != a.str("createdAt") {
 		t.Errorf("%v is not %s", me, a.Body)
 	}
 	old := *c
 	c.do("POST", "/api/users/signout", "").want(200)
 	old.do("GET", "/api/users/me", "").want(401)
-	if cur := old.do("GET", "/api/users/currentuser", "").want(200).json()["currentUser"]; cur != nil {
-		t.Errorf("%v", cur)
-	}
 	c.do("POST", "/api/users/signin", `{"email":"ann@example.org","password":"correct horse battery"}`).want(200)
 	c.do("GET", "/api/users/me", "").want(200)
 	before := *c
@@ -57,15 +54,15 @@ func TestSessionThatCannotBeChecked(t *testing.T) {
 	c := s.signedIn("ann", 0)
 	post := c.post("One")
 	s.clock.advance(edge.TokenLife + time.Second)
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	before := c.cookie
-	c.do("GET", "/api/users/currentuser", "").want(503)
+	c.do("GET", "/api/users/me", "").want(503)
 	c.do("POST", "/api/users/signout", "").want(503)
 	c.do("GET", "/api/feed/"+post.String(), "").want(200)
 	if c.cookie != before {
 		t.Error("the browser has lost a session that lives")
 	}
-	s.setLeaderless(false)
+	s.node.leaderless.Store(false)
 	c.do("POST", "/api/users/signout", "").want(200)
 	c.cookie = before
 	c.do("GET", "/api/users/me", "").want(401)
@@ -204,7 +201,7 @@ func TestRenewalFailsClosed(t *testing.T) {
 	s := newSite(t)
 	c := s.signedIn("ann", 0)
 	s.clock.advance(edge.TokenLife + time.Second)
-	s.m.down = true
+	s.node.usersDown.Store(true)
 	a := c.do("GET", "/api/users/me", "").want(503)
 	if a.Header.Get("Retry-After") == "" {
 		t.Error("no Retry-After")
@@ -234,16 +231,16 @@ func TestRolesChange(t *testing.T) {
 	op.do("POST", "/api/users/"+c.user.String()+"/roles", `{"roles":["moderator"]}`).want(200)
 	s.clock.advance(time.Millisecond)
 	c.do("GET", "/api/stats", "").want(200)
-	asked := s.m.sessionLookups
+	asked := s.node.sessionLookups.Load()
 	c.do("GET", "/api/stats", "").want(200)
-	if s.m.sessionLookups != asked {
+	if s.node.sessionLookups.Load() != asked {
 		t.Error("users was asked again")
 	}
 	s.clock.advance(time.Second)
 	op.do("POST", "/api/users/"+c.user.String()+"/roles", `{"roles":[]}`).want(200)
-	s.m.down = true
+	s.node.usersDown.Store(true)
 	c.do("GET", "/api/stats", "").want(503) // fails closed
-	s.m.down = false
+	s.node.usersDown.Store(false)
 	c.do("GET", "/api/stats", "").want(403)
 	op.do("POST", "/api/users/"+c.user.String()+"/roles", `{"roles":["king"]}`).want(400)
 	c.do("POST", "/api/users/"+c.user.String()+"/roles", `{"roles":["operator"]}`).want(403)
@@ -259,17 +256,18 @@ func TestTwoCookies(t *testing.T) {
 	s.anonymous().do("GET", "/api/users/me", "", "Cookie", "session="+c.cookie+"; other=1").want(200)
 }
 
-// forge signs a token with changed claims and headers.
-func forge(t *testing.T, k *keyring, kid string, change func(jwt.MapClaims, map[string]any)) string {
+// forge signs a token for an operator's session, with changed claims and headers.
+func forge(t *testing.T, of *client, kid string, change func(jwt.MapClaims, map[string]any)) string {
 	t.Helper()
-	now := time.Date(2026, 11, 23, 12, 0, 0, 0, time.UTC)
-	id := domain.NewID(1, now, 1).String()
-	claims := jwt.MapClaims{"iss": "ticketing", "aud": string(edge.ForAPI), "sub": id, "id": id, "sid": id, "roles": []string{"operator"},
-		"iat": now.Unix(), "exp": now.Add(edge.TokenLife).Unix()}
+	now := of.clock.now()
+	id := of.user.String()
+	claims := jwt.MapClaims{"iss": "ticketing", "aud": string(edge.ForAPI), "sub": id, "id": id, "sid": sessionOf(of.cookie).String(),
+		"roles": []string{"operator"},
+		"iat":   now.Unix(), "exp": now.Add(edge.TokenLife).Unix()}
 	tok := jwt.NewWithClaims(jwt.SigningMethodEdDSA, claims)
 	tok.Header["kid"], tok.Header["typ"] = kid, "at+jwt"
 	change(claims, tok.Header)
-	s, err := tok.SignedString(k.keys["k2"])
+	s, err := tok.SignedString(newKeyring().keys["k2"])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -280,10 +278,11 @@ func TestForgedTokens(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	k := newKeyring()
+	op := s.signedIn("op", domain.RoleOperator)
 	none := func(jwt.MapClaims, map[string]any) {}
-	good := forge(t, k, "k2", none)
+	good := forge(t, op, "k2", none)
 	now := s.clock.now()
-	with := func(change func(c jwt.MapClaims, h map[string]any)) string { return forge(t, k, "k2", change) }
+	with := func(change func(c jwt.MapClaims, h map[string]any)) string { return forge(t, op, "k2", change) }
 	parts := strings.Split(good, ".")
 	b64 := base64.RawURLEncoding.EncodeToString
 	hs := jwt.NewWithClaims(jwt.SigningMethodHS256, jwt.MapClaims{"sub": "x"})
@@ -293,9 +292,9 @@ func TestForgedTokens(t *testing.T) {
 	cases := map[string]string{
 		"alg none":      b64([]byte(`{"alg":"none","typ":"at+jwt","kid":"k2"}`)) + "." + parts[1] + ".",
 		"HS256 by key":  hmacToken,
-		"kid path":      forge(t, k, "../../dev/null", none),
-		"kid SQL":       forge(t, k, "' OR 1=1 --", none),
-		"other key":     forge(t, k, "k1", none),
+		"kid path":      forge(t, op, "../../dev/null", none),
+		"kid SQL":       forge(t, op, "' OR 1=1 --", none),
+		"other key":     forge(t, op, "k1", none),
 		"jku":           with(func(_ jwt.MapClaims, h map[string]any) { delete(h, "kid"); h["jku"] = "https://evil.example/keys" }),
 		"no exp":        with(func(c jwt.MapClaims, _ map[string]any) { delete(c, "exp") }),
 		"wrong aud":     with(func(c jwt.MapClaims, _ map[string]any) { c["aud"] = "elsewhere" }),
@@ -309,9 +308,9 @@ func TestForgedTokens(t *testing.T) {
 		"too long":      good + strings.Repeat("a", maxToken),
 		"8 KiB":         good + strings.Repeat("a", 8<<10),
 		"kid number":    with(func(_ jwt.MapClaims, h map[string]any) { h["kid"] = 2 }),
-		"kid long":      forge(t, k, strings.Repeat("k", 100), none),
+		"kid long":      forge(t, op, strings.Repeat("k", 100), none),
 		"jwk":           with(func(_ jwt.MapClaims, h map[string]any) { h["kid"] = "evil"; h["jwk"] = map[string]any{"kty": "OKP"} }),
-		"kid NUL":       forge(t, k, "k2\x00", none),
+		"kid NUL":       forge(t, op, "k2\x00", none),
 		"exp text":      with(func(c jwt.MapClaims, _ map[string]any) { c["exp"] = "never" }),
 		"auth_time":     with(func(c jwt.MapClaims, _ map[string]any) { c["auth_time"] = "x" }),
 		"no session":    with(func(c jwt.MapClaims, _ map[string]any) { delete(c, "sid") }),
@@ -322,11 +321,6 @@ func TestForgedTokens(t *testing.T) {
 			cases["malleable "+string(last)] = c
 		}
 	}
-	id := domain.NewID(1, now, 1) // the tokens' user and session
-	s.m.mu.Lock()
-	s.m.users[id] = domain.User{ID: id, Roles: domain.RoleOperator}
-	s.m.sessions[id] = domain.Session{ID: id, User: id, StartedAt: now, SeenAt: now}
-	s.m.mu.Unlock()
 
 	var body string
 	for name, token := range cases {

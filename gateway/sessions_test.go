@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"ticketing/domain"
-	"ticketing/gateway/edge"
 )
 
 const signInAnn = `{"email":"ann@example.org","password":"correct horse battery"}`
@@ -69,10 +68,6 @@ func TestSensitiveRoutesNeedALatePassword(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	op := s.signedIn("op", domain.RoleOperator)
-	us, err := s.m.Users.Session(t.Context(), op.user, s.m.sessionOf(op.user))
-	if err != nil {
-		t.Fatal(err)
-	}
 	asks := func(c *client, want int) {
 		t.Helper()
 		for _, r := range [][2]string{{"POST", "/api/plugins/x/versions"}, {"PUT", "/api/rules/x"}, {"DELETE", "/api/rules/x"},
@@ -88,11 +83,7 @@ func TestSensitiveRoutesNeedALatePassword(t *testing.T) {
 	s.clock.advance(time.Second) // the renewed cookie is as old as the password
 	asks(op, 401)
 	op.do("GET", "/api/rules", "").want(200)
-	token, err := s.g.edge.Tokens.Issue(edge.ForAPI, us)
-	if err != nil {
-		t.Fatal(err)
-	}
-	asks(&client{site: s, bearer: token}, 200)
+	asks(&client{site: s, bearer: op.accessToken()}, 200)
 }
 
 func TestCleanAgent(t *testing.T) {

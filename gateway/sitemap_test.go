@@ -18,16 +18,12 @@ func (l largeSite) Totals(context.Context) (domain.Totals, error) {
 	return domain.Totals{Posts: map[string]uint64{"approved": l.posts}}, nil
 }
 
-func (largeSite) Sitemap(context.Context, domain.SitemapRequest) ([]domain.SitemapEntry, error) {
-	return nil, nil
-}
-
 func TestSitemapBecomesAnIndex(t *testing.T) {
 	t.Parallel()
 	for posts, parts := range map[uint64]int{1000: 0, 1001: 2, 50_000: 64, 1 << 40: domain.Slots} {
-		s := newSite(t)
-		large := largeSite{s.g.edge.Services.Query, posts}
-		s.g.edge.Services.Query, s.g.edge.Services.Forum = large, large
+		n := sharedNode(t)
+		n.Query = largeSite{n.Query, posts}
+		s := newSiteOf(t, n)
 		body := string(s.anonymous().do("GET", "/sitemap.xml", "").want(200).Body)
 		if n := strings.Count(body, "<sitemap>"); n != parts || strings.Contains(body, "<sitemapindex") != (parts > 0) {
 			t.Errorf("%d posts: %d parts, want %d: %.300s", posts, n, parts, body)

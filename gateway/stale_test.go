@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"context"
 	"strings"
 	"testing"
 	"time"
@@ -10,13 +11,6 @@ import (
 )
 
 const allowStale = "Allow-Stale"
-
-// setLeaderless makes all shard leaders unreachable, or reachable again.
-func (s *site) setLeaderless(leaderless bool) {
-	s.m.mu.Lock()
-	defer s.m.mu.Unlock()
-	s.m.leaderless = leaderless
-}
 
 // stale checks the Stale header.
 func (a response) stale(want bool) response {
@@ -38,7 +32,7 @@ func TestStaleReads(t *testing.T) {
 	for _, path := range paths {
 		ann.do("GET", path, "", allowStale, "1").want(200).stale(false) // the leader was reachable
 	}
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	for _, path := range paths {
 		ann.do("GET", path, "").want(503).stale(false)
 		ann.do("GET", path, "", allowStale, "1").want(200).stale(true)
@@ -51,43 +45,48 @@ func TestStaleReads(t *testing.T) {
 	}
 	ann.do("POST", "/api/posts", `{"title":"t","body":"b"}`, allowStale, "1").want(503).stale(false)
 	ann.do("DELETE", paths[0], "", "If-Match", "*", allowStale, "1").want(503).stale(false)
-	s.setLeaderless(false)
+	s.node.leaderless.Store(false)
 	ann.do("GET", paths[0], "").want(200).stale(false)
+}
+
+// olderSessions moves the start of each session into the past.
+type olderSessions struct {
+	domain.UserService
+	by time.Duration
+}
+
+func (u *olderSessions) Session(ctx context.Context, user, session domain.ID) (domain.UserSession, error) {
+	us, err := u.UserService.Session(ctx, user, session)
+	us.Session.StartedAt = us.Session.StartedAt.Add(-u.by)
+	return us, err
 }
 
 // While a session cannot be renewed, its user can keep reading for a limited time.
 func TestStaleSession(t *testing.T) {
 	t.Parallel()
-	s := newSite(t)
+	n := newNode(t)
+	sessions := &olderSessions{UserService: n.Users}
+	n.Users = sessions
+	s := newSiteOf(t, n)
 	ann, ben := s.signedIn("ann", 0), s.signedIn("ben", 0)
 	before := ann.cookie
 	s.clock.advance(edge.TokenLife + time.Second)
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	ann.do("GET", "/api/users/me", "").want(503)
 	ann.do("GET", "/api/users/me", "", allowStale, "1").want(200).stale(true)
 	ann.do("GET", "/dashboard", "").want(200).stale(true)
 	if ann.cookie != before {
 		t.Error("a cookie was made from an old record")
 	}
-	s.m.mu.Lock()
-	s.m.endSessions(ben.user, domain.ID{})
-	s.m.mu.Unlock()
+	s.node.endSessions(ben.user)
 	ben.do("GET", "/api/users/me", "", allowStale, "1").want(503) // the local replica has the revocation
-	change := func(f func(*domain.Session)) {
-		s.m.mu.Lock()
-		defer s.m.mu.Unlock()
-		for id, x := range s.m.sessions {
-			f(&x)
-			s.m.sessions[id] = x
-		}
-	}
-	change(func(x *domain.Session) { x.StartedAt = x.StartedAt.Add(-domain.SessionAbsolute) })
+	sessions.by = domain.SessionAbsolute
 	ann.do("GET", "/api/users/me", "", allowStale, "1").want(503) // past its absolute lifetime
-	change(func(x *domain.Session) { x.StartedAt = x.StartedAt.Add(domain.SessionAbsolute) })
+	sessions.by = 0
 	ann.do("GET", "/api/users/me", "", allowStale, "1").want(200)
 	s.clock.advance(staleLife)
 	ann.do("GET", "/api/users/me", "", allowStale, "1").want(503)
-	s.setLeaderless(false)
+	s.node.leaderless.Store(false)
 	ann.do("GET", "/api/users/me", "").want(200).stale(false)
 }
 
@@ -96,17 +95,10 @@ func TestStaleBearer(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
-	us, err := s.m.Users.Session(t.Context(), ann.user, s.m.sessionOf(ann.user))
-	if err != nil {
-		t.Fatal(err)
-	}
-	program := s.anonymous()
-	if program.bearer, err = s.g.edge.Tokens.Issue(edge.ForAPI, us); err != nil {
-		t.Fatal(err)
-	}
+	program := &client{site: s, bearer: ann.accessToken()}
 	s.clock.advance(edge.TokenLife + time.Second)
 	program.do("GET", "/api/users/me", "", allowStale, "1").want(401)
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	program.do("GET", "/api/users/me", "").want(401)
 	program.do("GET", "/api/users/me", "", allowStale, "1").want(200).stale(true)
 	program.do("POST", "/api/posts", `{"title":"t","body":"b"}`, allowStale, "1").want(401)
@@ -122,19 +114,25 @@ func TestStaleRoles(t *testing.T) {
 	s.clock.advance(time.Second)
 	s.g.edge.RoleChanged(mod.user)
 	s.clock.advance(time.Second) // so that later lookups are newer than the change
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	mod.do("GET", "/api/stats", "").want(503)
 	mod.do("GET", "/api/stats", "", allowStale, "1").want(200).stale(true)
-	s.setLeaderless(false)
-	s.m.mu.Lock()
-	u := s.m.users[mod.user]
-	u.Roles = domain.RoleUser
-	s.m.users[mod.user] = u
-	s.m.mu.Unlock()
+	s.node.leaderless.Store(false)
+	s.node.setRoles(mod.user, domain.RoleUser)
 	mod.do("GET", "/api/stats", "").want(403)
 }
 
 const staleWarning = "This server is catching up"
+
+// outdatedThread is a read model that no longer updates a thread.
+type outdatedThread struct {
+	domain.QueryService
+	page domain.ThreadPage
+}
+
+func (q outdatedThread) Thread(context.Context, domain.Viewer, domain.ID, domain.Page) (domain.ThreadPage, error) {
+	return q.page, nil
+}
 
 // If the read model does not show a write in time, a thread's post is read from its shard. The response is marked as
 // stale.
@@ -143,11 +141,10 @@ func TestPositionInVain(t *testing.T) {
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("Before")
-	s.m.mu.Lock()
-	shown := *s.m.posts[post]
-	shown.Author.Name = "Ann Now"
-	s.m.stalePosts = map[domain.ID]domain.Post{post: shown}
-	s.m.mu.Unlock()
+	shown := must(s.node.real.Query.Thread(t.Context(), domain.Viewer{}, post, domain.Page{Limit: 1}))
+	shown.Post.Post.Author.Name = "Ann Now"
+	s.g.edge.Services.Query = outdatedThread{s.node.Query, shown}
+	s.node.lagging.Store(true)
 	own, thread := "/api/posts/"+post.String(), "/api/feed/"+post.String()
 	title := func(a response) any {
 		p := a.json()["post"].(map[string]any)
@@ -167,11 +164,11 @@ func TestPositionInVain(t *testing.T) {
 		staleWarning) {
 		t.Error("the page does not say that it may be out of date")
 	}
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	if got := title(ann.do("GET", thread, "", "Position", written).want(200).stale(true)); got != "Before" {
 		t.Errorf("without an owner the thread shows %q", got)
 	}
-	s.setLeaderless(false)
+	s.node.leaderless.Store(false)
 	written = ann.do("DELETE", own, "", "If-Match", "*").want(204).Header.Get("Position")
 	ann.do("GET", thread, "", "Position", written).want(404)
 }
@@ -181,19 +178,18 @@ func TestReadsBecauseOfAnEvent(t *testing.T) {
 	t.Parallel()
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
-	post := ann.post("One")
-	l := ann.listen("")
+	l := s.anonymous().listen("")
 	l.want("ready")
-	s.hint(domain.Hint{Kind: domain.HintFeed, ID: post})
+	post := ann.post("One")
 	l.want("feed")
 	page, thread := "/posts/"+post.String(), "/api/feed/"+post.String()
 	ann.do("GET", page, "", "Last-Event-ID", l.last).want(200).stale(false)
 	ann.do("GET", thread, "", "Position", l.last).want(200).stale(false)
-	later := "1000" // an event from a node that is further ahead
-	if a := ann.do("GET", page, "", "Last-Event-ID", later).want(204); len(a.Body) > 0 {
+	s.node.lagging.Store(true) // as if the event came from a node that is further ahead
+	if a := ann.do("GET", page, "", "Last-Event-ID", l.last).want(204); len(a.Body) > 0 {
 		t.Errorf("a node that lags answers %s", a.Body)
 	}
-	ann.do("GET", thread, "", "Position", later).want(200).stale(true)
+	ann.do("GET", thread, "", "Position", l.last).want(200).stale(true)
 	ann.do("GET", page, "", "Last-Event-ID", "garbage").want(200)
 }
 
@@ -203,7 +199,7 @@ func TestStalePages(t *testing.T) {
 	s := newSite(t)
 	ann := s.signedIn("ann", 0)
 	post := ann.post("One")
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	if a := ann.do("GET", "/posts/"+post.String()+"/edit", "").want(200).stale(true); !strings.Contains(string(a.Body),
 		staleWarning) {
 		t.Error("the page does not say that it may be out of date")
@@ -217,16 +213,14 @@ func TestNoNewsOfSessions(t *testing.T) {
 	s := newSite(t)
 	ann, ben := s.signedIn("ann", 0), s.signedIn("ben", 0)
 	ben.do("GET", "/api/users/me", "").want(200) // the first use of a token reads its session
-	s.m.mu.Lock()
-	s.m.endSessions(ben.user, domain.ID{})
-	s.m.mu.Unlock()
+	s.node.endSessions(ben.user)
 	const sessions, own = "/api/users/me/sessions", "/api/users/me/posts"
 	ben.do("GET", sessions, "").want(200) // the revocation has not arrived yet
 	s.state.missesRevocations.Store(true)
 	ben.do("GET", sessions, "").want(401)
 	ben.do("GET", own, "").want(401)
 	ann.do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(201)
-	s.setLeaderless(true)
+	s.node.leaderless.Store(true)
 	ann.do("POST", "/api/posts", `{"title":"t","body":"b"}`).want(503)
 	ann.do("GET", own, "").want(503)
 	s.state.behind.Store(true)
@@ -234,7 +228,7 @@ func TestNoNewsOfSessions(t *testing.T) {
 	ann.do("GET", sessions, "").want(503)
 	ann.do("GET", sessions, "", allowStale, "1").want(200).stale(true)
 	ann.do("GET", own, "").want(200).stale(true)
-	s.setLeaderless(false)
+	s.node.leaderless.Store(false)
 	s.state.missesRevocations.Store(false)
 	s.state.behind.Store(false)
 	ann.do("GET", sessions, "").want(200).stale(false)

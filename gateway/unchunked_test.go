@@ -14,7 +14,8 @@ import (
 // TestStreamOverHTTP10: there are no chunks; events come as they happen, and a client that leaves frees its stream.
 func TestStreamOverHTTP10(t *testing.T) {
 	t.Parallel()
-	s := newSite(t).quickly(func(*edge.Timing) {})
+	s, hints := newScriptedSite(t)
+	s.quickly(func(*edge.Timing) {})
 	ann := s.signedIn("ann", 0)
 	conn, err := net.Dial("tcp", ann.addr)
 	if err != nil {
@@ -31,11 +32,11 @@ func TestStreamOverHTTP10(t *testing.T) {
 		t.Errorf("it begins with %q, %v", first, err)
 	}
 	l.want("ready")
-	s.hint(domain.Hint{Kind: domain.HintNotice})
+	hints.publish(domain.Hint{Kind: domain.HintNotice})
 	l.want("notice")
 	conn.Close()
 	eventually(t, "the stream is freed", func() bool {
-		s.hint(domain.Hint{Kind: domain.HintNotice})
+		hints.publish(domain.Hint{Kind: domain.HintNotice})
 		return s.streams() == 0
 	})
 }

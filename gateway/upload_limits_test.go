@@ -22,7 +22,7 @@ const wasm = "\x00asm\x01\x00\x00\x00"
 const uploadHead = "POST %s HTTP/1.1\r\nHost: %s\r\nCookie: session=%s\r\n%sContent-Length: %d\r\n\r\n"
 
 // anyModule accepts every upload.
-type anyModule struct{ noRules }
+type anyModule struct{ domain.PluginService }
 
 func (anyModule) Upload(_ context.Context, c domain.UploadPlugin) (domain.PluginVersion, bool, error) {
 	return pluginVersion("v1", string(c.Module), c.By.ID), false, nil
@@ -57,9 +57,9 @@ func TestModuleSize(t *testing.T) {
 	t.Parallel()
 	for _, setting := range []int{0, 64 << 10, domain.MaxModule} {
 		size := cmp.Or(setting, domain.DefaultModuleSize)
-		m := newMemory()
-		m.Plugins = anyModule{}
-		s := newSiteOf(t, m, func(c *edge.Config) { c.ModuleSize = setting })
+		n := newNode(t)
+		n.Plugins = anyModule{n.Plugins}
+		s := newSiteOf(t, n, func(c *edge.Config) { c.ModuleSize = setting })
 		op := s.signedIn("op", domain.RoleOperator)
 		path := "/api/plugins/links/versions"
 		op.do("POST", path, wasm+strings.Repeat("x", size-len(wasm)), "Content-Type", "application/wasm").want(201)

@@ -39,7 +39,7 @@ type Outbox struct {
 	log    *slog.Logger
 	now    func() time.Time
 	store  mailStore            // nil: emails are only held in memory
-	health domain.HealthService // nil: outages are not detected
+	health domain.HealthService // detects outages
 	// send delivers an email. It calls begin once the mail server is reachable, and aborts if begin fails. Unavailable
 	// errors are retried.
 	send   func(ctx context.Context, m *domain.Mail, begin func() error) error

@@ -11,10 +11,16 @@ import (
 	"ticketing/domain"
 )
 
+// workingEmail never reports an outage.
+type workingEmail struct{ domain.HealthService }
+
+func (workingEmail) EmailHealth() domain.HealthCheck { return domain.HealthCheck{} }
+
 // newTestOutbox is one whose mails are sent by a function, and of which the cluster keeps nothing.
 func newTestOutbox(send func(context.Context) error) (*Outbox, *logBuffer) {
 	logs := &logBuffer{}
 	o := newOutbox(slog.New(slog.NewJSONHandler(logs, nil)), time.Now)
+	o.health = workingEmail{}
 	o.name = func(string) string { return "somebody" }
 	o.send = func(ctx context.Context, _ *domain.Mail, _ func() error) error { return send(ctx) }
 	o.start()

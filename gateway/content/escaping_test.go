@@ -1,6 +1,7 @@
 package content
 
 import (
+	"log/slog"
 	"net/url"
 	"slices"
 	"strings"
@@ -23,7 +24,7 @@ func viewsWith(text string) map[string]any {
 	post.Content = domain.Content{Reason: text, Space: text, ShownRev: 1,
 		Images:    &domain.Images{List: []domain.Image{{Alt: text, Width: 9, Height: 9}}},
 		Amendment: &domain.Amendment{By: author, Reason: text, Title: text, Text: text, Tags: post.Tags}}
-	member := controls{SignedIn: true, Interactive: true, CanReply: true, Markdown: true, Mine: true, Ours: true,
+	member := controls{SignedIn: true, CanReply: true, Mine: true, Ours: true,
 		Why: &decider{Rule: text}}
 	moderator := controls{SignedIn: true, Ours: true, CanBan: true, Ticket: domain.ID{1},
 		Cause: web.Cause{Text: text, Rule: text, Name: text}}
@@ -33,7 +34,7 @@ func viewsWith(text string) map[string]any {
 			{More: 1, Gap: &domain.TreeGap{}, GapURL: commentsURL(post.ID, text)},
 			{Comment: domain.Comment{Author: domain.Author{Name: text}}, NamesParent: true, ParentName: text},
 		}}
-	for _, viewer := range []controls{{Interactive: true}, member, moderator} {
+	for _, viewer := range []controls{{}, member, moderator} {
 		for _, status := range []domain.Status{domain.Approved, domain.Held, domain.Rejected} {
 			comment := domain.Comment{Author: author, Text: text, Content: post.Content}
 			comment.Status = status
@@ -82,8 +83,22 @@ func outline(t *testing.T, page, text string) (parts []string) {
 	return parts
 }
 
+type zeroKeys struct{ edge.Keys }
+
+func (zeroKeys) Secret() []byte { return make([]byte, 32) }
+
+func (zeroKeys) RestoredKey(domain.DurableKey) []byte { return nil }
+
+type settledNode struct{ edge.Health }
+
+func (settledNode) Reevaluating() bool { return false }
+
 func TestHostileTextChangesNeitherMarkupNorLinks(t *testing.T) {
-	pages, err := web.New(&edge.Edge{})
+	config := edge.Config{Dev: true}
+	if err := config.Complete(); err != nil {
+		t.Fatal(err)
+	}
+	pages, err := web.New(edge.New(config, edge.Services{}, zeroKeys{}, settledNode{}, slog.Default()))
 	if err != nil {
 		t.Fatal(err)
 	}

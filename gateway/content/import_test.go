@@ -35,12 +35,25 @@ func (s *slowComments) Comment(context.Context, domain.ID) (domain.Comment, erro
 	return domain.Comment{}, edge.NotFound()
 }
 
-// anyPost has an empty post for every ID.
-type anyPost struct{ domain.PostService }
+// anyPost has an empty, published post for every ID.
+type anyPost struct {
+	domain.PostService
+	domain.QueryService
+}
 
 func (anyPost) Post(_ context.Context, id domain.ID) (domain.Post, error) {
 	return domain.Post{ID: id}, nil
 }
+
+func (anyPost) PublishedPost(id domain.ID) (domain.Post, bool) { return domain.Post{ID: id}, true }
+
+type noMerges struct{ domain.PageLinkQuery }
+
+func (noMerges) ThreadOf(post domain.ID) domain.Thread { return domain.Thread{Root: post} }
+
+type defaultSite struct{ domain.SiteService }
+
+func (defaultSite) Site() *domain.Site { return &domain.Site{} }
 
 // Rules count an author's comments as they come, so each is made when the one before is there, also if that has to wait for what it answers. Those of
 // others are made beside it.
@@ -48,7 +61,13 @@ func TestImportKeepsAuthorsInOrder(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		const authors, each, sideBySide = 100, 3, 64
 		s := &slowComments{made: map[domain.ID][]string{}}
-		im := &importer{g: &Handlers{Web: &web.Web{Edge: &edge.Edge{Services: edge.Services{Comments: s, Posts: anyPost{}}}}}, ctx: t.Context(), at: time.Now(), results: make([]api.RowResult, authors*each)}
+		services := edge.Services{Comments: s, Posts: anyPost{}, Query: anyPost{}, Pages: noMerges{}, Site: defaultSite{}}
+		im := &importer{
+			g:       &Handlers{Web: &web.Web{Edge: &edge.Edge{Services: services}}},
+			ctx:     t.Context(),
+			at:      time.Now(),
+			results: make([]api.RowResult, authors*each),
+		}
 		for n := range authors * each {
 			author := domain.NewID(0, im.at, uint64(n%authors))
 			im.remember(domain.User{ID: author, Name: "Ann"})

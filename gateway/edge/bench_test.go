@@ -2,6 +2,7 @@ package edge
 
 import (
 	"bufio"
+	"context"
 	"strings"
 	"testing"
 	"time"
@@ -39,9 +40,20 @@ func BenchmarkSessionCheck(b *testing.B) {
 	}
 }
 
+// anySession confirms every session. Only a token's first use asks.
+type anySession struct{ domain.UserService }
+
+func (anySession) Session(_ context.Context, user, session domain.ID) (domain.UserSession, error) {
+	return domain.UserSession{
+		User:    domain.User{ID: user, Roles: domain.RoleUser},
+		Session: domain.Session{ID: session, User: user},
+	}, nil
+}
+
 // BenchmarkGuardSessionLimits is what a request pays before its handler.
 func BenchmarkGuardSessionLimits(b *testing.B) {
 	g := newEdge(Config{Hosts: []string{"bench"}, Limits: 1e9})
+	g.Services.Users = anySession{}
 	var req fasthttp.Request
 	raw := "GET /api/users/me HTTP/1.1\r\nHost: bench\r\nAuthorization: Bearer " + token(b, g, ForAPI) + "\r\nUser-Agent: a browser\r\nAccept: application/json\r\n\r\n"
 	if err := req.Read(bufio.NewReader(strings.NewReader(raw))); err != nil {

@@ -49,12 +49,42 @@ func (oneKey) Rotate(context.Context, domain.Principal, domain.Meta) (string, er
 
 func (oneKey) Secret() []byte { return bytes.Repeat([]byte{7}, 32) }
 
-// newEdge is an edge without services and routes.
+func (oneKey) RestoredKey(domain.DurableKey) []byte { return nil }
+
+// defaultSite has the default settings, which are always current.
+type defaultSite struct{ domain.SiteService }
+
+var defaultSettings domain.Site
+
+func (defaultSite) Site() *domain.Site { return &defaultSettings }
+
+func (defaultSite) Age() time.Duration { return 0 }
+
+func (defaultSite) Confirmed() bool { return true }
+
+func (defaultSite) Frozen() bool { return false }
+
+// noAPIKeys has an empty cache.
+type noAPIKeys struct{ Programs }
+
+func (noAPIKeys) CachedKey(domain.Digest) (domain.APIKey, bool) { return domain.APIKey{}, false }
+
+// currentNode is ready, and never behind.
+type currentNode struct{ Health }
+
+func (currentNode) Ready() (bool, any) { return true, nil }
+
+func (currentNode) Behind() bool { return false }
+
+func (currentNode) HearsOf(domain.ID) bool { return true }
+
+// newEdge is an edge without routes, which has only the services that the pipeline calls.
 func newEdge(c Config) *Edge {
 	if err := c.Complete(); err != nil {
 		panic(err)
 	}
-	return New(c, Services{}, oneKey{}, nil, slog.New(slog.DiscardHandler))
+	services := Services{Site: defaultSite{}, Programs: noAPIKeys{}}
+	return New(c, services, oneKey{}, currentNode{}, slog.New(slog.DiscardHandler))
 }
 
 // clientsFault fails if what a client sent is taken for a fault of ours.

@@ -53,6 +53,7 @@ func builtinHandlers(t *testing.T) *Handlers {
 	g := New(new(edge.Edge))
 	g.Config.ToxicityModule = b.Digest
 	g.Services.Scorer = s
+	g.Services.Models = fixedScorers{}
 	return g
 }
 
