@@ -12,8 +12,10 @@ import (
 	"ticketing/domain"
 	"ticketing/node/migrate"
 	"ticketing/runtime/peer"
+	"ticketing/runtime/replica"
 	"ticketing/runtime/shard"
 	"ticketing/runtime/store"
+	"ticketing/runtime/wire"
 )
 
 // formatPurpose identifies the peer streams that return the format of a node's cluster map (1 byte; 0 without a map).
@@ -76,7 +78,17 @@ func (n *Node) prepareRaise(ctx context.Context) error {
 			return err
 		}
 	}
-	return n.checkpoints().Take(m.Format)
+	return n.checkpoints().Take(m.Format, n.raiseHasBegun())
+}
+
+// raiseHasBegun reports whether an interrupted start has stored an entry at which the earlier release would stop.
+func (n *Node) raiseHasBegun() bool {
+	stored, _, err := replica.Inspect(n.store, control.Name, store.NewShardID(0, 0))
+	if err != nil {
+		return true // opening the replica reports the damage
+	}
+	entry, err := wire.ReadEntry(stored.LastCommand)
+	return err == nil && entry.Header.Format >= domain.FloorFormat
 }
 
 // storedControl returns the control service's state on disk, which may lack the end of its log.

@@ -121,7 +121,7 @@ func (c *Call) RequireFormat(format int) error {
 // a few seconds old, or as old as the response is allowed to be.
 func (c *Call) knowsRevocations(user domain.ID) bool {
 	h := c.Edge.health
-	return h == nil || h.HearsOf(user) || ((c.stale || c.Route.ReadModel) && h.Behind())
+	return h.HearsOf(user) || ((c.stale || c.Route.ReadModel) && h.Behind())
 }
 
 // identifyBySession authenticates a read from the session record, when the token has expired and cannot be renewed. A

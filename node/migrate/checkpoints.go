@@ -11,9 +11,7 @@ import (
 )
 
 const (
-	checkpointLife = 7 * 24 * time.Hour
-	// checkpointReuse keeps a node that restarts in a loop from filling the disk.
-	checkpointReuse  = time.Hour
+	checkpointLife   = 7 * 24 * time.Hour
 	checkpointLayout = "20060102T150405Z"
 )
 
@@ -25,17 +23,23 @@ type Checkpoints struct {
 	Log   *slog.Logger
 }
 
-// Take keeps the data, which has the given format, and logs where. It never replaces a checkpoint, because an
-// interrupted start may have changed the data since.
-func (c Checkpoints) Take(format int) error {
-	all, err := c.list()
+// Take keeps the data, which has the given format, and logs where. The checkpoint of an interrupted start stays only if
+// its raise has begun. Otherwise the earlier release may have stored more since.
+func (c Checkpoints) Take(format int, raiseHasBegun bool) error {
+	earlier, err := c.list()
 	if err != nil {
 		return err
 	}
-	for path, taken := range all {
-		if c.Now().Sub(taken).Abs() < checkpointReuse {
+	if raiseHasBegun && len(earlier) > 0 {
+		for path, taken := range earlier {
 			c.announce(path, format, taken)
-			return nil
+		}
+		return nil
+	}
+
+	for path := range earlier { // the data is as good, and the new checkpoint needs the space
+		if err := c.Store.FS().RemoveAll(path); err != nil {
+			return err
 		}
 	}
 

@@ -19,6 +19,8 @@ type Inspection struct {
 	Snapshot uint64 // index up to which the log was compacted
 	Applied  uint64 // last applied command; later entries are not known to be committed
 	Members  []Member
+	// LastCommand is the data of the log's last command, committed or not. It is nil if there is none.
+	LastCommand []byte
 }
 
 // End returns the index of the last entry in the log or the snapshot.
@@ -137,8 +139,11 @@ func (o *offline) scan() error {
 		if err := o.log.GetLog(i, &l); err != nil {
 			return fmt.Errorf("log entry %d: %w", i, err)
 		}
-		if l.Type == raft.LogConfiguration {
+		switch l.Type {
+		case raft.LogConfiguration:
 			o.config = raft.DecodeConfiguration(l.Data)
+		case raft.LogCommand:
+			o.LastCommand = l.Data
 		}
 		if i > o.Snapshot {
 			o.LastTerm = l.Term

@@ -3,7 +3,9 @@ package store
 import (
 	"errors"
 	"io/fs"
+	"os"
 	"strings"
+	"syscall"
 
 	"github.com/cockroachdb/pebble/v2"
 	"github.com/cockroachdb/pebble/v2/vfs"
@@ -13,7 +15,8 @@ import (
 const CheckpointPrefix = "checkpoint-"
 
 // Checkpoint copies the data directory into its subdirectory CheckpointPrefix+suffix, which appears only once it is
-// complete and durable. Files are hard-linked if the file system allows it. Nothing may write during the call.
+// complete and durable. Files are hard-linked if the file system allows it. Mounts below the directory are left
+// out, unless they hold an open database. Nothing may write during the call.
 func (n *Node) Checkpoint(suffix string) error {
 	unfinished := n.fs.PathJoin(n.opts.Dir, CheckpointPrefix+newSuffix)
 	if err := n.fs.RemoveAll(unfinished); err != nil {
@@ -49,6 +52,9 @@ func (n *Node) writeCheckpoint(dir string) error {
 			err = n.State(name).Checkpoint(to)
 		default:
 			err = linkTree(n.opts.FS, n.fs.PathJoin(n.opts.Dir, name), to)
+			if errors.Is(err, syscall.EXDEV) { // a mount, which can be larger than this disk
+				err = n.fs.RemoveAll(to)
+			}
 		}
 		if err != nil {
 			return err
@@ -57,16 +63,24 @@ func (n *Node) writeCheckpoint(dir string) error {
 	return SyncDir(n.fs, dir)
 }
 
-// linkTree links or copies a file or a directory. It leaves out sockets, and the files of other users, such as
-// lost+found.
+// linkTree links or copies a file or a directory. It does not follow symbolic links. It leaves out sockets, and the
+// files of other users, such as lost+found.
 func linkTree(fsys vfs.FS, from, to string) error {
+	if vfs.Root(fsys) == vfs.Default {
+		if target, err := os.Readlink(from); err == nil {
+			return os.Symlink(target, to)
+		}
+	}
+
 	info, err := fsys.Stat(from)
 	switch {
 	case err != nil:
 	case info.IsDir():
 		err = linkDirectory(fsys, from, to)
 	case info.Mode().IsRegular():
-		err = vfs.LinkOrCopy(fsys, from, to)
+		if err = fsys.Link(from, to); err != nil && !errors.Is(err, syscall.EXDEV) {
+			err = vfs.Copy(fsys, from, to)
+		}
 	}
 	if errors.Is(err, fs.ErrPermission) || errors.Is(err, fs.ErrNotExist) {
 		return nil
