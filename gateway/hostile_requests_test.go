@@ -17,6 +17,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/gateway/edge"
+	"ticketing/test/testutil/routetable"
 )
 
 // hostileRows lists hostile inputs, and the tests of the server's response to each. A row without a test gives the
@@ -294,12 +295,33 @@ func TestForeignItems63(t *testing.T) {
 	ann, bob := s.signedIn("ann", 0), s.signedIn("bob", 0)
 	ticket := ann.do("POST", "/api/tickets", `{"kind":"support","text":"Help."}`).want(201).str("id")
 	held := ann.do("POST", "/api/posts", `{"title":"held","body":`+quote(heldText)+`}`).want(201).str("id")
+	open := ann.do("POST", "/api/posts", `{"title":"open","body":"Hello."}`).want(201).str("id")
+	comments := "/api/posts/" + open + "/comments"
+	comment := ann.do("POST", comments, `{"text":`+quote(heldText)+`}`).want(201).str("id")
 	nobody := domain.NewID(1, time.Now(), 7).String()
-	for _, path := range []string{"/api/tickets/", "/api/posts/"} {
-		theirs := map[string]string{"/api/tickets/": ticket, "/api/posts/": held}[path]
-		a, b := bob.do("GET", path+theirs, "", "X-Request-Id", "12345678").want(404), bob.do("GET", path+nobody, "", "X-Request-Id", "12345678").want(404)
-		if strings.ReplaceAll(string(a.Body), theirs, nobody) != string(b.Body) {
-			t.Errorf("what is somebody else's looks different from what is not there:\n%s\n%s", a.Body, b.Body)
+
+	for _, r := range routetable.Load() {
+		where := r.Field("Where")
+		if !strings.HasPrefix(r.Pattern, "/api/") || (where != "post" && where != "ticket") || r.Access > routetable.User {
+			continue
+		}
+		theirs, pattern := map[string]string{"post": held, "ticket": ticket}[where], r.Pattern
+		if strings.Contains(pattern, "{comment}") {
+			theirs, pattern = comment, strings.Replace(pattern, "{post}", open, 1)
+		}
+		body := ""
+		switch {
+		case r.Pattern == "/api/posts/{post}" && r.Method == "PATCH":
+			body = `{"body":"Hi."}`
+		case r.Method == "PATCH" || r.Method == "POST":
+			body = `{"text":"Hi."}`
+		}
+		ask := func(id string) string {
+			path := strings.NewReplacer("{post}", id, "{comment}", id, "{id}", id).Replace(pattern)
+			return strings.ReplaceAll(string(bob.do(r.Method, path, body, "X-Request-Id", "12345678").Body), id, "ID")
+		}
+		if hidden, missing := ask(theirs), ask(nobody); hidden != missing || strings.Contains(hidden, `"status":400`) {
+			t.Errorf("%s: want a valid request, and one response for a hidden and a missing item:\n%s\n%s", r, hidden, missing)
 		}
 	}
 }

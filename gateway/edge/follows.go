@@ -37,10 +37,10 @@ func (g *Edge) FollowsOfThread(follows []domain.Follow, post domain.ID) (followe
 func (c *Call) Follow(post domain.ID) error {
 	post = c.Edge.ThreadOf(post).Root
 	p, err := c.Edge.Services.Posts.Post(c.Context(), post)
-	if err != nil {
+	if err != nil && domain.KindOf(err) != domain.NotFound {
 		return domain.Wrap("gateway.Follow", err)
 	}
-	if p.Deleted || p.Space != c.Slug() || (!p.Visible() && !c.Viewer().Sees(p.Author.ID)) {
+	if err != nil || p.Deleted || p.Space != c.Slug() || (!p.Visible() && !c.Viewer().Sees(p.Author.ID)) {
 		return NotFound()
 	}
 	return c.changeFollows(domain.ChangeFollows{Follow: post, Unfollow: c.deletedFollows()})
