@@ -10,7 +10,7 @@ import (
 
 // TestServerTestsAreOutsideTheServer checks that no package below node has a test that imports testserver. Such a test
 // costs a link of the whole server. If the package also has in-package tests, Go recompiles every package between it
-// and the test.
+// and the test. The exception is package gateway, which cannot run without services, and lies directly below node.
 func TestServerTestsAreOutsideTheServer(t *testing.T) {
 	ctx := build.Default
 	ctx.BuildTags = []string{"chaos"}
@@ -21,7 +21,7 @@ func TestServerTestsAreOutsideTheServer(t *testing.T) {
 			t.Fatal(err)
 		}
 		testImports := slices.Concat(pkg.TestImports, pkg.XTestImports)
-		if i > 0 && slices.Contains(testImports, module+"/test/testutil/testserver") {
+		if i > 0 && found[i] != "gateway" && slices.Contains(testImports, module+"/test/testutil/testserver") {
 			t.Errorf("a test of %s imports testserver: move the test to test/server", found[i])
 		}
 		for _, path := range pkg.Imports {
