@@ -41,8 +41,7 @@ func (c *compactor) init(r *Replica) {
 func (r *Replica) grown(last uint64, bytes int) {
 	r.Traffic.LogBytes.Add(uint64(bytes))
 	size := r.compactor.bytes.Add(uint64(bytes))
-	if r.running.Load() || last < r.retry.Load() ||
-		(r.sinceCompaction() < r.cfg.SnapshotThreshold && size < r.cfg.SnapshotBytes) {
+	if r.running.Load() || last < r.retry.Load() || !r.logIsLong() {
 		return
 	}
 	if r.held.Load() > 0 && size < heldBytes {
@@ -52,6 +51,10 @@ func (r *Replica) grown(last uint64, bytes int) {
 	case r.due <- struct{}{}:
 	default:
 	}
+}
+
+func (r *Replica) logIsLong() bool {
+	return r.sinceCompaction() >= r.cfg.SnapshotThreshold || r.compactor.bytes.Load() >= r.cfg.SnapshotBytes
 }
 
 // pinLog calls send, and defers compaction until the snapshot is sent and the follower has caught up on the entries
@@ -119,7 +122,7 @@ func (r *Replica) startCompaction() {
 		err := r.compact()
 		_, last := r.log.bounds()
 		r.running.Store(false)
-		if err == nil && r.compacted() > before {
+		if err == nil && (r.compacted() > before || !r.logIsLong()) {
 			r.grown(last, 0) // another compaction may be due, and no further append may come to trigger it
 			return
 		}

@@ -196,6 +196,20 @@ func TestCompaction(t *testing.T) {
 	}
 }
 
+// A signal can arrive after the compaction that it asked for. It must not count as a failure, which delays the next one.
+func TestLateSignalDoesNotDelayCompaction(t *testing.T) {
+	s := openSingle(t, storetest.NewDisk(), func(c *Config) { c.SnapshotBytes, c.TrailingLogs = 5000, 10 })
+	defer s.close()
+	s.propose(1, 10)
+	compactNow(t, s.Replica)
+
+	s.startCompaction()
+	eventually(t, "no compaction is under way", func() bool { return !s.running.Load() })
+	if retry := s.retry.Load(); retry != 0 {
+		t.Errorf("compaction waits for entry %d", retry)
+	}
+}
+
 // TestGrowthDuringCompaction: what the log grows by while it is compacted is compacted, too, if nothing comes after it.
 func TestGrowthDuringCompaction(t *testing.T) {
 	begun, release := make(chan struct{}, 100), make(chan struct{})
