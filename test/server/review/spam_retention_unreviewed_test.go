@@ -53,7 +53,7 @@ func TestUnreviewedSpamLeavesTheQueueAndCanBeApproved(t *testing.T) {
 	s.Get(owner, "/queue?expired=1").Want(200, "bulbs.example.com", "/queue/"+ticket+"/decide").Lacks("seeds.example.org")
 	s.Get(owner, "/queue/"+ticket+"?expired=1").Want(200, "Approve comment", "left the queue")
 	s.Get(owner, "/posts/"+held.PostID.String()).Want(200, "/queue/"+ticket+"/decide")
-	s.Get(owner, "/moderation/investigate?rule=spam").Want(200, "bulbs.example.com", "my channel", "is not deleted")
+	s.Get(owner, "/moderation/investigate?rule=spam&full=1").Want(200, "bulbs.example.com", "my channel", "is not deleted")
 
 	s.Do(owner, "POST", "/queue/"+ticket+"/decide", "outcome=approve&revision=1").WantRedirect()
 	wantCommentStatus(s, held.ID, domain.Approved)
