@@ -172,7 +172,7 @@ func TestTokensOutliveRestartAndRotation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rotate := exec.Command(path, "keys", "rotate", "--url", s.url, "--email", operatorEmail)
+	rotate := exec.Command(path, "session-key", "rotate", "--url", s.url, "--email", operatorEmail)
 	rotate.Env = append(os.Environ(), "TICKETING_PASSWORD="+operatorPassword)
 	out, err := rotate.CombinedOutput()
 	if err != nil || !strings.Contains(string(out), "the new signing key is ") {

@@ -122,7 +122,7 @@ func TestBacktestLabels(t *testing.T) {
 	s.kill()
 	s = serve(t, dir)
 	wait(t, "the backtest is done", func() bool {
-		out, err := s.operate("plugin", "backtests", b.ID, "--json")
+		out, err := s.operate("plugin", "backtest-reports", b.ID, "--json")
 		return err == nil && json.Unmarshal([]byte(out), &b) == nil && b.State == "done"
 	})
 	if want := (domain.Confusion{TruePositive: 1, FalsePositive: 1}); b.Report.Labels != want {
@@ -166,7 +166,7 @@ func TestBacktestCommand(t *testing.T) {
 		b.Report.Judged != 1 || b.Report.NewlyCaughtCount != 1 {
 		t.Errorf("%v\n%s", err, out)
 	}
-	if out, err := s.operate("plugin", "backtests"); err != nil || strings.Count(out, "strict") != 2 ||
+	if out, err := s.operate("plugin", "backtest-reports"); err != nil || strings.Count(out, "strict") != 2 ||
 		!strings.Contains(out, "done") {
 		t.Errorf("%v\n%s", err, out)
 	}

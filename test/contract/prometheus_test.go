@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"ticketing/test/compat"
 )
 
 // TestPrometheus: a Prometheus elsewhere, with the example's config, gets the metrics with a token and not without; it
@@ -105,7 +107,7 @@ func (p prometheus) knows(dashboard string) {
 	if err := json.Unmarshal([]byte(text(p.t, dashboard)), &d); err != nil || len(d.Panels) < 10 {
 		p.t.Fatalf("%d panels: %v", len(d.Panels), err)
 	}
-	released := text(p.t, "../compat/testdata/916abab/metrics.txt") // some are there only after something has happened
+	released := string(compat.Last(p.t).Read(p.t, "metrics.txt")) // some are there only after something has happened
 	for _, panel := range d.Panels {
 		for _, target := range panel.Targets {
 			if panel.Type == "stat" && !target.Instant {
