@@ -19,9 +19,3 @@ func TestReloadErasesTheMutesOfADeletedAccount(t *testing.T) {
 		t.Errorf("mutes %v, error %v", muted, err)
 	}
 }
-
-// onlyModerator is a user who moderates every space.
-type onlyModerator domain.ID
-
-func (m onlyModerator) Moderates(_ string, user domain.ID) bool { return user == domain.ID(m) }
-func (onlyModerator) RolesVersion() uint64                      { return 0 }

@@ -9,8 +9,7 @@ import (
 
 // authorEmail records the caller's network, and returns their [accountFacts].
 func authorEmail(c *edge.Call) domain.AuthorEmail {
-	var seen edge.Sighting
-	seen = c.SightingOf(c.Caller.User)
+	seen := c.SightingOf(c.Caller.User)
 	c.RecordSightings(c.Slug(), seen)()
 	return accountFacts(c, seen)
 }

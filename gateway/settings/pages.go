@@ -226,16 +226,6 @@ func (g *Handlers) announcementExpiry(c *edge.Call, days string) (time.Time, err
 	return c.At.AddDate(0, 0, n), nil
 }
 
-// linesOf returns the trimmed, non-blank lines of text.
-func linesOf(text string) (all []string) {
-	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); line != "" {
-			all = append(all, line)
-		}
-	}
-	return all
-}
-
 // RulesPage shows the community guidelines.
 func (g *Handlers) RulesPage(c *edge.Call) error {
 	return g.showText(c, "Community guidelines", g.Site().Rules)
