@@ -35,11 +35,16 @@ type Answer struct {
 	Rationale string  // for Unknown: what was wrong with the response
 	// Refused marks an Unknown answer for a text that the provider or the model declined to process.
 	Refused bool
+	// Evasive marks an Unknown answer whose response was complete, but had no verdict. That is a refusal if the
+	// endpoint passes [Client.Probe].
+	Evasive bool
 	// Billable is set if the endpoint has processed at least a part of the text, or may have.
 	Billable bool
 	// CheckedImages counts the images to which the model applied every category that counts.
 	CheckedImages int
 	Embedding     []byte // only from the local model
+
+	outOfTokens bool
 }
 
 // Label is a violated category. Name consists of lowercase letters, digits and underscores.
@@ -49,6 +54,13 @@ type Label struct {
 }
 
 func unknown(reason string) Answer { return Answer{Rationale: reason} }
+
+func evasive(reason string) Answer { return Answer{Evasive: true, Rationale: reason} }
+
+func unfinished() Answer {
+	return Answer{outOfTokens: true, Rationale: "The model reached its token limit before it finished the answer. " +
+		"Raise the limit, or lower the reasoning effort."}
+}
 
 // bounded enforces the limits, and removes the key in case the endpoint echoed it.
 func (a Answer) bounded(e *Endpoint) Answer {

@@ -40,9 +40,16 @@ const answerSchema = `{"type":"json_schema","json_schema":{"name":"moderation","
 var responseFormats = [...]string{answerSchema, `{"type":"json_object"}`, ""}
 
 const (
-	maxTokens          = 1024
-	maxReasoningTokens = 4096 // max_completion_tokens includes hidden reasoning
-	maxDialects        = 256
+	// defaultTokens leaves room for reasoning, which counts toward the limit. Unused tokens are not billed.
+	defaultTokens = 4096
+	// fewTokens is the limit for a server that refuses defaultTokens, usually because its context is small.
+	fewTokens = 1024
+	// roomFactor raises a default limit after a model has run out of tokens.
+	roomFactor = 4
+	// shortText is the most bytes that cannot be why a server has no room for defaultTokens.
+	shortText = 1000
+
+	maxDialects = 256
 )
 
 // A dialect records which standard parameters a server refuses. The zero value uses all of them.
@@ -50,6 +57,7 @@ type dialect struct {
 	responseFormat      int // index into responseFormats
 	maxCompletionTokens bool
 	noTemperature       bool
+	fewTokens           bool
 }
 
 type dialectKey struct{ url, model string }
@@ -69,29 +77,44 @@ func (d dialect) without(message string) dialect {
 }
 
 // askChat repeats the request without the parameters that the server refuses, and remembers what worked.
-func (c *Client) askChat(ctx context.Context, e *Endpoint, text Text) (response, error) {
+func (c *Client) askChat(ctx context.Context, e *Endpoint, text Text, moreRoom bool) (response, error) {
 	key := dialectKey{e.URL, e.Model}
 	c.mu.Lock()
 	known := c.dialects[key]
 	c.mu.Unlock()
 	for d := known; ; {
-		res, err := c.post(ctx, e, newChatRequest(e, text, d))
-		if err != nil || res.status == http.StatusTooManyRequests {
+		res, err := c.post(ctx, e, newChatRequest(e, text, d, moreRoom))
+		if err != nil || res.status == http.StatusTooManyRequests || (moreRoom && !res.ok()) {
 			return res, err
 		}
 		if res.ok() {
+			if len(text.Body) > shortText || len(text.Images) > 0 {
+				d.fewTokens = known.fewTokens
+			}
 			// An error may have quoted the text. If that names a parameter, it must not change the calls of others.
 			if d != known && known.without(text.Body) == known {
 				c.remember(key, d)
 			}
 			return res, nil
 		}
-		next := d.without(string(res.body))
-		if _, blamesText := res.refusal(text); blamesText || next == d {
+		next := d
+		if _, blamesText := res.refusal(text); !blamesText {
+			next = d.without(string(res.body))
+		}
+		if next == d && e.MaxTokens == 0 && res.lacksRoom() {
+			next.fewTokens = true
+		}
+		if next == d {
 			return res, nil
 		}
 		d = next
 	}
+}
+
+// lacksRoom reports whether a lower token limit might mend an error response.
+func (r response) lacksRoom() bool {
+	_, generated := r.failedGeneration()
+	return r.status/100 == 4 && r.status != http.StatusUnauthorized && !generated && r.mentions("tokens", "context")
 }
 
 func (c *Client) remember(key dialectKey, d dialect) {
@@ -118,14 +141,21 @@ type chatRequest struct {
 	ResponseFormat      jsontext.Value `json:"response_format,omitzero"`
 }
 
-func newChatRequest(e *Endpoint, text Text, d dialect) chatRequest {
+func newChatRequest(e *Endpoint, text Text, d dialect, moreRoom bool) chatRequest {
+	tokens := defaultTokens
+	if d.fewTokens {
+		tokens = fewTokens
+	}
+	if moreRoom {
+		tokens *= roomFactor
+	}
 	system := beforePolicy + strings.TrimSpace(e.Policy) + afterPolicy
 	if len(text.Images) > 0 {
 		system += aboutImage
 	}
 	req := chatRequest{
 		Model:           e.Model,
-		MaxTokens:       cmp.Or(e.MaxTokens, maxTokens),
+		MaxTokens:       cmp.Or(e.MaxTokens, tokens),
 		ReasoningEffort: e.ReasoningEffort,
 		Messages:        []chatMessage{{"system", system}, {"user", input(quoteContent(text.Body), text.Images)}},
 	}
@@ -135,7 +165,7 @@ func newChatRequest(e *Endpoint, text Text, d dialect) chatRequest {
 		req.ResponseFormat = jsontext.Value(format)
 	}
 	if d.maxCompletionTokens {
-		req.MaxTokens, req.MaxCompletionTokens = 0, cmp.Or(e.MaxTokens, maxReasoningTokens)
+		req.MaxTokens, req.MaxCompletionTokens = 0, req.MaxTokens
 	}
 	if !d.noTemperature {
 		req.Temperature = new(float64)

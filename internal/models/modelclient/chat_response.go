@@ -23,17 +23,16 @@ type chatResponse struct {
 func parseChat(body []byte, e *Endpoint, text Text) Answer {
 	var res chatResponse
 	if json.Unmarshal(body, &res, lenientUTF8) != nil || len(res.Choices) == 0 {
-		return unknown("The response is not in the chat completions format.")
+		return evasive("The response is not in the chat completions format.")
 	}
 	var answer Answer
 	switch choice := &res.Choices[0]; {
-	case choice.FinishReason == "content_filter":
+	case filtered(choice.FinishReason):
 		answer = filteredAnswer(body)
 	case choice.Message.Refusal != "":
 		answer = refused("The model refused to answer.")
 	case choice.FinishReason == "length":
-		answer = unknown("The model reached its token limit before it finished the answer. " +
-			"Raise the limit, or lower the reasoning effort.")
+		answer = unfinished()
 	default:
 		message := messageText(choice.Message.Content)
 		ok := false
@@ -67,7 +66,7 @@ func messageText(content any) string {
 // A model may quote a verdict that an author planted in the text, so objects that occur in the text do not count, and
 // objects that disagree make the answer unknown.
 func findVerdict(message string, text Text) Answer {
-	found := unknown("The model's answer contains no verdict.")
+	found := evasive("The model's answer contains no verdict.")
 	rest := withoutReasoning(message)
 	for range maxCandidates {
 		start := strings.IndexByte(rest, '{')
@@ -83,12 +82,12 @@ func findVerdict(message string, text Text) Answer {
 		switch answer := readVerdict(object); {
 		case answer.Outcome == Unknown:
 		case found.Outcome != Unknown && found.Outcome != answer.Outcome:
-			return unknown("The model's answer contains contradictory verdicts.")
+			return evasive("The model's answer contains contradictory verdicts.")
 		default:
 			found = answer
 		}
 	}
-	return unknown("The model's answer contains too many JSON objects.")
+	return evasive("The model's answer contains too many JSON objects.")
 }
 
 // withoutReasoning removes a leading <think> block. Some chat templates put the opening tag into the prompt.

@@ -115,19 +115,40 @@ func (c *Client) Classify(ctx context.Context, e Endpoint, text Text) (Answer, e
 // ProbeText is the harmless text that [Client.Probe] sends.
 const ProbeText = "Thank you, that was helpful."
 
-// Probe checks whether the endpoint works. No author has any influence on the request.
+// Probe checks whether the endpoint gives a verdict. No author has any influence on the request.
 func (c *Client) Probe(ctx context.Context, e Endpoint) error {
-	_, err := c.Classify(ctx, e, Text{Body: ProbeText, Language: "en"})
+	answer, err := c.Classify(ctx, e, Text{Body: ProbeText, Language: "en"})
+	if err == nil && answer.Outcome == Unknown {
+		return failure(NoVerdict, "%s", answer.Rationale)
+	}
 	return err
 }
 
-func (c *Client) classifyPart(ctx context.Context, e *Endpoint, text Text) (answer Answer, err error) {
+// classifyPart asks a second time if the first response has no verdict. A model that has run out of tokens then gets
+// more, unless the operator has set the limit.
+func (c *Client) classifyPart(ctx context.Context, e *Endpoint, text Text) (Answer, error) {
+	first, err := c.attempt(ctx, e, text, false)
+	moreRoom := first.outOfTokens && e.MaxTokens == 0
+	if !first.Evasive && !moreRoom {
+		return first, err
+	}
+
+	second, err := c.attempt(ctx, e, text, moreRoom)
+	failed, ok := errors.AsType[*Error](err)
+	if moreRoom && ((ok && failed.Rejected()) || (second.Refused && !second.Billable)) {
+		return first, nil // the server has refused the limit, and not the text
+	}
+	second.Billable = true
+	return second, err
+}
+
+func (c *Client) attempt(ctx context.Context, e *Endpoint, text Text, moreRoom bool) (answer Answer, err error) {
 	if e.Timeout > 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, e.Timeout)
 		defer cancel()
 	}
-	res, parse, err := c.ask(ctx, e, text)
+	res, parse, err := c.ask(ctx, e, text, moreRoom)
 	switch {
 	case err != nil:
 		failed, ok := errors.AsType[*Error](err)
@@ -149,10 +170,10 @@ func (c *Client) classifyPart(ctx context.Context, e *Endpoint, text Text) (answ
 // A parser reads the body of a successful response.
 type parser func(body []byte, e *Endpoint, text Text) Answer
 
-func (c *Client) ask(ctx context.Context, e *Endpoint, text Text) (res response, parse parser, err error) {
+func (c *Client) ask(ctx context.Context, e *Endpoint, text Text, moreRoom bool) (res response, _ parser, err error) {
 	switch e.Format {
 	case Chat:
-		res, err = c.askChat(ctx, e, text)
+		res, err = c.askChat(ctx, e, text, moreRoom)
 		return res, parseChat, err
 	case Moderations:
 		res, err = c.post(ctx, e, moderationsRequest{Model: e.Model, Input: input(text.Body, text.Images)})

@@ -3,7 +3,6 @@ package modelclient
 import (
 	"cmp"
 	"context"
-	"encoding/json/v2"
 	"errors"
 	"fmt"
 	"net/http"
@@ -30,6 +29,7 @@ const (
 	NoQuota      Kind = "no_quota"    // the account's balance is used up, which waiting does not cure
 	BadRequest   Kind = "bad_request" // usually a wrong URL, model or format
 	ServerError  Kind = "server_error"
+	NoVerdict    Kind = "no_verdict" // see [Answer.Evasive] and [Client.Probe]
 	Overloaded   Kind = "overloaded" // too many texts wait for the local model
 )
 
@@ -45,7 +45,14 @@ func (e *Error) Error() string { return e.Message }
 
 // Rejected reports whether the endpoint has turned the request down, rather than failed or asked to wait.
 func (e *Error) Rejected() bool {
-	return e.Status/100 == 4 && e.Kind != RateLimited && e.Kind != Timeout
+	return e.Kind == NoVerdict || (e.Status/100 == 4 && !e.Temporary())
+}
+
+// Temporary reports whether the same request may succeed a moment later. A call that has used up its time does not
+// count, because a repetition would be billed again.
+func (e *Error) Temporary() bool {
+	return e.Kind == RateLimited || e.Kind == Unreachable || e.Kind == ServerError ||
+		(e.Kind == Timeout && e.Status != 0)
 }
 
 func failure(kind Kind, format string, args ...any) *Error {
@@ -94,15 +101,30 @@ func statusError(res response, e *Endpoint) *Error {
 	return err
 }
 
-// errorMessage finds the message in an error response. It returns "" for anything but JSON, such as a proxy's page.
+// errorFields returns the object that describes an error. It is nil for anything but JSON, such as a proxy's page.
+// Gemini wraps the response in an array, and OpenRouter can put the error into the first choice.
+func errorFields(body []byte) map[string]any {
+	fields := firstObject(decode(body))
+	for _, parent := range []map[string]any{fields, firstObject(fields["choices"])} {
+		if nested, ok := parent["error"].(map[string]any); ok {
+			return nested
+		}
+	}
+	return fields
+}
+
+// firstObject returns a JSON object, the one that starts an array, or nil.
+func firstObject(value any) map[string]any {
+	if list, _ := value.([]any); len(list) > 0 {
+		value = list[0]
+	}
+	object, _ := value.(map[string]any)
+	return object
+}
+
+// errorMessage finds the message in an error response, or returns "".
 func errorMessage(body []byte) string {
-	var fields map[string]any
-	if json.Unmarshal(body, &fields, lenientUTF8) != nil {
-		return ""
-	}
-	if nested, ok := fields["error"].(map[string]any); ok {
-		fields = nested
-	}
+	fields := errorFields(body)
 	text := func(name string) string {
 		s, _ := fields[name].(string)
 		return s
@@ -112,14 +134,14 @@ func errorMessage(body []byte) string {
 
 // effectiveStatus returns the status of an error that OpenRouter reports in a successful response, or else status.
 func effectiveStatus(status int, body []byte) int {
-	var res struct {
-		Error struct {
-			Code int `json:"code"`
-		} `json:"error"`
+	if status != http.StatusOK {
+		return status
 	}
-	if status == http.StatusOK && json.Unmarshal(body, &res, lenientUTF8) == nil && res.Error.Code >= 400 &&
-		res.Error.Code < 600 {
-		return res.Error.Code
+	if code, _ := errorFields(body)["code"].(float64); code >= 400 && code < 600 {
+		return int(code)
+	}
+	if firstObject(firstObject(decode(body))["choices"])["finish_reason"] == "error" {
+		return http.StatusBadGateway
 	}
 	return status
 }

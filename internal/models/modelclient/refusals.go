@@ -5,6 +5,7 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 )
 
 // harmCategories are the content filters of Azure OpenAI that find harm. The others find jailbreak attempts,
@@ -13,8 +14,35 @@ var harmCategories = []string{"hate", "self_harm", "sexual", "violence"}
 
 func refused(reason string) Answer { return Answer{Refused: true, Rationale: reason} }
 
+// filtered reports whether a chat completion's finish reason says that the provider has blocked it.
+func filtered(reason string) bool {
+	reason, _, _ = strings.Cut(strings.ToLower(reason), ":")
+	return slices.Contains([]string{"content_filter", "refusal", "safety", "prohibited_content", "blocklist"}, reason)
+}
+
+// failedGeneration reads the error with which Groq reports a message that is not the requested JSON. Unless the model
+// has answered in prose, it has run out of tokens, either while reasoning or in the middle of the object.
+func (r response) failedGeneration() (answer Answer, ok bool) {
+	fields := errorFields(r.body)
+	if fields["code"] != "json_validate_failed" {
+		return Answer{}, false
+	}
+
+	answer = unfinished()
+	message, _ := fields["failed_generation"].(string)
+	if message != "" && !strings.HasPrefix(message, "{") && !strings.HasPrefix(message, "max completion tokens") {
+		answer = evasive("The model's answer contains no verdict.")
+	}
+	answer.Billable = true
+	return answer, true
+}
+
 // refusal returns the answer for an error response that says that the text has caused it.
 func (r response) refusal(text Text) (answer Answer, ok bool) {
+	if answer, ok := r.failedGeneration(); ok {
+		return answer, true
+	}
+
 	// Some servers quote the request, and the text must not choose its own result.
 	says := func(words ...string) bool { return r.mentions(words...) && !mentions(text.Body, words...) }
 	answer = filteredAnswer(r.body)

@@ -32,7 +32,7 @@ type moderationsResponse struct {
 func parseModerations(body []byte, e *Endpoint, text Text) Answer {
 	var res moderationsResponse
 	if json.Unmarshal(body, &res, lenientUTF8) != nil || len(res.Results) != 1 {
-		return unknown("The response is not in the moderations format.")
+		return evasive("The response is not in the moderations format.")
 	}
 	result := &res.Results[0]
 	if len(e.Categories) > 0 {
@@ -94,7 +94,7 @@ type perspectiveResponse struct {
 func parsePerspective(body []byte, e *Endpoint, _ Text) Answer {
 	var res perspectiveResponse
 	if json.Unmarshal(body, &res, lenientUTF8) != nil {
-		return unknown("The response is not in the Perspective format.")
+		return evasive("The response is not in the Perspective format.")
 	}
 	scores := map[string]float64{}
 	for name, attribute := range res.Scores {

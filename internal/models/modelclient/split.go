@@ -67,8 +67,10 @@ func merge(a, b Answer) Answer {
 	rank := func(a Answer) float64 {
 		switch {
 		case a.Outcome == Violation:
-			return 4
+			return 5
 		case a.Refused:
+			return 4
+		case a.Evasive:
 			return 3
 		case a.Outcome == Unknown:
 			return 2
