@@ -18,6 +18,7 @@ const (
 	CheckWebhooks    = "webhooks"
 	CheckCredentials = "credentials"
 	CheckRules       = "rules"
+	CheckModels      = "models"
 	CheckLists       = "lists"
 	CheckNotices     = "notices"
 	CheckJobs        = "jobs"

@@ -77,7 +77,7 @@ type ModelSettings struct {
 	OnFailure string `cbor:"18,keyasint" json:"onFailure"`
 
 	TimeoutSeconds int `cbor:"19,keyasint" json:"timeoutSeconds"` // of one call
-	MaxWaitSeconds int `cbor:"20,keyasint" json:"maxWaitSeconds"` // in the queue, before the call starts
+	MaxWaitSeconds int `cbor:"20,keyasint" json:"maxWaitSeconds"` // in the queue, unless the content is published
 	Concurrency    int `cbor:"21,keyasint" json:"concurrency"`    // calls at once, in the whole cluster
 	QueueLimit     int `cbor:"22,keyasint" json:"queueLimit"`     // divided evenly among the shards
 	DailyBudget    int `cbor:"23,keyasint" json:"dailyBudget"`    // calls per UTC day, in the whole cluster

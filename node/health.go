@@ -51,6 +51,9 @@ func (n *Node) openHealth() (err error) {
 		Credentials: func(ctx context.Context) ([]domain.Credential, error) {
 			return n.gateway.Credentials(ctx)
 		},
+		Models: func(ctx context.Context) ([]domain.ModelEndpoint, error) {
+			return n.models.Service.ModelEndpoints(ctx)
+		},
 		TranslateChat: func(sentence string) string {
 			return n.gateway.StaffLanguage().Say(sentence)
 		},

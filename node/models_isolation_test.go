@@ -3,6 +3,7 @@ package node
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -57,7 +58,8 @@ func (f *modelForum) wantWorking() {
 
 func TestNoTextSwitchesOffAModel(t *testing.T) {
 	t.Parallel()
-	f := newModelForum(t, openShards(t, vfs.NewMem(), 1), func(*domain.ModelSettings) {})
+	clock := earlyInTheDay()
+	f := newModelForum(t, open(t, vfs.NewMem(), clock), func(*domain.ModelSettings) {})
 	for i, tc := range []struct {
 		status int
 		body   string
@@ -71,7 +73,11 @@ func TestNoTextSwitchesOffAModel(t *testing.T) {
 		{500, `{"error":"the tokenizer crashed"}`, domain.Approved, domain.ModelFailedError},
 	} {
 		f.replyToOddTexts(fakemodel.Reply{Status: tc.status, Body: tc.body})
-		f.wantResult(f.submitAs(2+i%4, 5, oddWord), tc.want, tc.result)
+		ids := f.submitAs(2+i%4, 5, oddWord)
+		f.skipDelays(clock, 10*time.Second, "the retries have ended", func() bool {
+			return !slices.ContainsFunc(ids, func(id domain.ID) bool { return len(f.decisions(id)) == 1 })
+		})
+		f.wantResult(ids, tc.want, tc.result)
 		f.wantWorking()
 	}
 	eventually(t, "only the answers are charged", func() bool { return f.endpoint().Status.CallsToday == 5 })
@@ -108,14 +114,15 @@ func TestBrokenModelEndpointIsDetected(t *testing.T) {
 		{Status: http.StatusTooManyRequests, Body: `{"error":{"code":"insufficient_quota"}}`},
 		{Body: `{"error":{"code":502,"message":"The model is down."}}`},
 	} {
-		f.fake.Script(func(fakemodel.Request) fakemodel.Reply { return reply })
-		f.wantResult(f.submit(5, "Hello"), domain.Approved, domain.ModelFailedError)
+		f.replyToAll(reply)
+		ids := f.submit(1, oddWord)
+		f.awaitOpenCircuit(clock)
 		f.awaitMetric(`ticketing_model_circuit_open{endpoint="second"} 1`)
 
 		// A text that the endpoint rejects does not keep the breaker open once the endpoint is back.
 		f.replyToOddTexts(fakemodel.Reply{Status: http.StatusTeapot})
-		clock.by.Add(int64(time.Minute))
-		f.wantResult(f.submit(1, oddWord), domain.Held, domain.ModelUnknown)
+		clock.by.Add(int64(time.Hour))
+		f.wantResult(ids, domain.Held, domain.ModelUnknown)
 		f.awaitMetric(`ticketing_model_circuit_open{endpoint="second"} 0`)
 	}
 }

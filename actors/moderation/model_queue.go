@@ -47,6 +47,10 @@ func (r *ModelRequest) Account() domain.ID {
 	return cmp.Or(r.Sender, domain.NewID(r.Decision.Slot(), time.Time{}, 0))
 }
 
+// Urgent reports whether the end of the request decides if readers see the content, even if no answer comes. Other
+// requests can outlast an outage.
+func (r *ModelRequest) Urgent() bool { return r.Waiting || r.HoldOnFailure }
+
 func modelRequestKey(decision domain.ID) shard.Key { return shard.KeyOf(tableModelQueue, decision) }
 
 // modelIndex is the leader's in-memory index of a shard's queue. The stored requests are in their authors' slots, where
@@ -172,15 +176,26 @@ func (s *service) pollModelQueue(v *shard.View, in *domain.Slot) (ModelQueues, e
 	return out, nil
 }
 
-// queueHead returns the oldest requests of each account in turn, so that one account's backlog hides nobody else's.
-func queueHead(queue []ModelRequest) (head []ModelRequest) {
+// queueHead returns the next urgent requests and the next other ones, so that the backlog of an outage keeps no content
+// waiting.
+func queueHead(queue []ModelRequest) []ModelRequest {
 	if len(queue) <= modelPollLimit {
 		return slices.Clone(queue)
 	}
+	return append(inTurns(queue, (*ModelRequest).Urgent), inTurns(queue, func(r *ModelRequest) bool {
+		return !r.Urgent()
+	})...)
+}
 
+// inTurns returns the oldest selected requests of each account in turn, so that one account's backlog hides nobody
+// else's.
+func inTurns(queue []ModelRequest, selected func(*ModelRequest) bool) (head []ModelRequest) {
 	var rounds [modelPollLimit][]int // round n has the index of each account's nth request
 	seen := map[domain.ID]int{}
 	for i := 0; i < len(queue) && len(rounds[0]) < modelPollLimit; i++ {
+		if !selected(&queue[i]) {
+			continue
+		}
 		account := queue[i].Account()
 		if n := seen[account]; n < modelPollLimit {
 			rounds[n] = append(rounds[n], i)
@@ -188,7 +203,8 @@ func queueHead(queue []ModelRequest) (head []ModelRequest) {
 		}
 	}
 
-	for _, i := range slices.Concat(rounds[:]...)[:modelPollLimit] {
+	order := slices.Concat(rounds[:]...)
+	for _, i := range order[:min(len(order), modelPollLimit)] {
 		head = append(head, queue[i])
 	}
 	return head

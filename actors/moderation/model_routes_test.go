@@ -186,6 +186,14 @@ func TestQueueHeadHasEveryAccount(t *testing.T) {
 	}
 }
 
+func TestQueueHeadHasUrgentRequestsBehindABacklog(t *testing.T) {
+	queue := make([]ModelRequest, 3*modelPollLimit)
+	queue[len(queue)-1].Waiting = true
+	if head := queueHead(queue); len(head) != modelPollLimit+1 || !head[0].Waiting {
+		t.Errorf("%d requests, of which the first is %+v", len(head), head[0])
+	}
+}
+
 func TestModelQueueSurvivesLostEntries(t *testing.T) {
 	w := newModelWorld(t, nil)
 	first := w.comment(w.author(0), "rude")

@@ -216,7 +216,10 @@ components:
           enum: [keep, hold]
           description: Without a usable answer, keep the rules' decision (the default) or hold the content.
         timeoutSeconds: {type: integer, description: 'The timeout of one call, from 1 to 120. 10 by default.'}
-        maxWaitSeconds: {type: integer, description: 'The longest time in the queue, from 1 to 3600. 30 by default.'}
+        maxWaitSeconds:
+          type: integer
+          description: The longest time in the queue, from 1 to 3600. 30 by default. Content that is published, and that a
+            failure would not hold, can wait a day for an external model.
         concurrency: {type: integer, description: 'Concurrent calls in the cluster, from 1 to 64. 4 by default.'}
         queueLimit: {type: integer, description: 'Queued items in the cluster, from 1 to 20000. 1000 by default.'}
         dailyBudget: {type: integer, description: Calls per UTC day in the cluster. 10000 by default.}
@@ -238,8 +241,8 @@ components:
             `chat`, 20000 for `perspective` and 100000 for `moderations`.
         maxTokens:
           type: integer
-          description: The token limit of a chat model's answer and reasoning, up to 128000. With 0, it is 1024, or 4096 for a
-            server that requires `max_completion_tokens`.
+          description: The token limit of a chat model's answer and reasoning, up to 128000. With 0, it is 4096, and a model
+            that reaches it is asked once more with 16384.
         reasoningEffort:
           type: string
           description: Sent to a chat model as `reasoning_effort`, unless it is empty.

@@ -62,9 +62,8 @@ components:
         name:
           type: string
           description: |
-            One of `email`, `backup`, `disk`, `address`, `certificate`, `clock`, `proxy`, `webhooks`, `credentials`, `rules`, `lists`,
-            `notices`,
-            `jobs`, `upgrade` and, in a cluster, `cluster`.
+            One of `email`, `backup`, `disk`, `address`, `certificate`, `clock`, `proxy`, `webhooks`, `credentials`,
+            `rules`, `models`, `lists`, `notices`, `jobs`, `upgrade` and, in a cluster, `cluster`.
         state:
           type: string
           enum: [ok, failing, 'off', unknown]

@@ -42,6 +42,7 @@ type Options struct {
 	Webhooks    func(context.Context) ([]domain.Webhook, error)
 	Credentials func(context.Context) ([]domain.Credential, error)
 	Versions    func(context.Context) ([]domain.PluginVersion, error)
+	Models      func(context.Context) ([]domain.ModelEndpoint, error)
 	ListUsage   func(context.Context) (rollout.ListUsage, error)
 	Scripts     func(context.Context) (domain.ScriptMemory, error)
 	Tickets     func(context.Context, domain.TicketFilter, domain.Page) (domain.TicketPage, error)
@@ -163,13 +164,14 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 	var status domain.ClusterStatus
 	var statusErr error
 	var backup foundBackup
-	var webhooks, credentials, rules, lists, notices, jobs result
+	var webhooks, credentials, rules, models, lists, notices, jobs result
 	var reads sync.WaitGroup
 	reads.Go(func() { status, statusErr = m.Status(ctx) })
 	reads.Go(func() { backup = m.findBackup() })
 	reads.Go(func() { webhooks = m.checkWebhooks(ctx) })
 	reads.Go(func() { credentials = m.checkCredentials(ctx) })
 	reads.Go(func() { rules = m.checkRules(ctx) })
+	reads.Go(func() { models = m.checkModels(ctx) })
 	reads.Go(func() { lists = m.checkLists(ctx) })
 	reads.Go(func() { notices = m.checkNotices(ctx) })
 	reads.Go(func() { jobs = m.checkJobs(ctx) })
@@ -192,6 +194,7 @@ func (m *Monitor) runChecks(ctx context.Context) []result {
 		webhooks,
 		credentials,
 		rules,
+		models,
 		lists,
 		notices,
 		jobs,

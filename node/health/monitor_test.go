@@ -25,6 +25,7 @@ type world struct {
 	webhooks    []domain.Webhook
 	credentials []domain.Credential
 	versions    []domain.PluginVersion
+	models      []domain.ModelEndpoint
 	lists       rollout.ListUsage
 	jobs        []domain.StoppedJob
 	erasures    []domain.ErasureProgress
@@ -79,6 +80,7 @@ func (w *world) leader() *Monitor {
 		Webhooks:    func(context.Context) ([]domain.Webhook, error) { return w.webhooks, w.outage },
 		Credentials: func(context.Context) ([]domain.Credential, error) { return w.credentials, w.outage },
 		Versions:    func(context.Context) ([]domain.PluginVersion, error) { return w.versions, w.outage },
+		Models:      func(context.Context) ([]domain.ModelEndpoint, error) { return w.models, w.outage },
 		ListUsage:   func(context.Context) (rollout.ListUsage, error) { return w.lists, w.outage },
 		Scripts:     func(context.Context) (domain.ScriptMemory, error) { return domain.ScriptMemory{}, w.outage },
 		StoppedJobs: func() []domain.StoppedJob { return w.jobs },
@@ -153,6 +155,10 @@ func TestEachProblemHasARemedyAndIsAnnouncedOnce(t *testing.T) {
 		domain.CheckCluster: func(w *world) { w.status.Faults = []string{"SECRET"} },
 		domain.CheckLists: func(w *world) {
 			w.lists = rollout.ListUsage{Needed: 2, Share: 1, Lists: []rollout.ListSize{{Name: "SECRET", Size: 2}}}
+		},
+		domain.CheckModels: func(w *world) {
+			w.models = []domain.ModelEndpoint{{Name: "guard", Status: domain.ModelStatus{CircuitOpen: true}}}
+			w.models[0].Enabled = true
 		},
 		domain.CheckRules: func(w *world) {
 			w.versions = []domain.PluginVersion{{Name: "spam", State: domain.VersionQuarantined, Reason: "SECRET"}}

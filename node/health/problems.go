@@ -30,7 +30,7 @@ func (m *Monitor) graceTime(check string) time.Duration {
 		if r.Error == "" && domain.FutureDated(r.Last.At, m.Now()) { // the clock was set back, which starts a backup
 			return backupPatience
 		}
-	case domain.CheckWebhooks, domain.CheckCertificate:
+	case domain.CheckWebhooks, domain.CheckCertificate, domain.CheckModels:
 		return 15 * time.Minute
 	case domain.CheckCluster:
 		return 5 * time.Minute

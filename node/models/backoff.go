@@ -4,10 +4,13 @@ import "time"
 
 const (
 	minBackoff = time.Second
-	maxBackoff = time.Minute
+	// maxPause is the longest delay of all calls, unless the endpoint asks for more.
+	maxPause = time.Minute
+	// maxRetryDelay is the longest delay of one text, and between the probes of a failing endpoint.
+	maxRetryDelay = 15 * time.Minute
 )
 
-// A backoff delays calls after 429 responses. The zero value delays nothing.
+// A backoff delays calls after failures. The zero value delays nothing.
 type backoff struct {
 	delay time.Duration
 	until time.Time
@@ -15,8 +18,8 @@ type backoff struct {
 
 func (b backoff) waiting(now time.Time) bool { return now.Before(b.until) }
 
-// extended waits twice as long as before, or for retryAfter if that is longer.
-func (b backoff) extended(now time.Time, retryAfter time.Duration) backoff {
-	delay := min(max(2*b.delay, minBackoff), maxBackoff)
+// extended waits twice as long as before, up to limit, or for retryAfter if that is longer.
+func (b backoff) extended(now time.Time, retryAfter, limit time.Duration) backoff {
+	delay := min(max(2*b.delay, minBackoff, retryAfter), limit)
 	return backoff{delay, now.Add(max(delay, retryAfter))}
 }

@@ -11,11 +11,11 @@ func TestBackoffDoubles(t *testing.T) {
 	var b backoff
 	now := time.Unix(1e9, 0)
 	for _, want := range []time.Duration{1, 2, 4, 8, 16, 32, 60, 60} {
-		if b = b.extended(now, 0); b.until.Sub(now) != want*time.Second {
+		if b = b.extended(now, 0, maxPause); b.until.Sub(now) != want*time.Second {
 			t.Errorf("waits for %v, want %d s", b.until.Sub(now), want)
 		}
 	}
-	if b = b.extended(now, time.Hour); b.until.Sub(now) != time.Hour {
+	if b = b.extended(now, time.Hour, maxPause); b.until.Sub(now) != time.Hour {
 		t.Errorf("waits for %v although the endpoint asked for an hour", b.until.Sub(now))
 	}
 }

@@ -13,8 +13,8 @@ import (
 
 // A call is one attempt to get an answer about a text.
 //
-// No list of error responses can be complete, and a text can also cause a timeout or a server error. A failed call is
-// therefore followed by a probe with a fixed text, and counts against the endpoint only if the probe fails too.
+// No list of refusals can be complete, and a text can also cause a timeout or a server error. A call that fails or gets
+// no verdict is therefore followed by a probe with a fixed text, and counts against the endpoint only if that fails.
 type call struct {
 	answer   domain.ModelAnswer // its Verdict is empty if the request has to stay queued
 	reserved bool               // the call was taken from the budget
@@ -44,6 +44,9 @@ func clientEndpoint(e *domain.ModelEndpoint, secret string) modelclient.Endpoint
 func (s *Service) send(ctx context.Context, e *domain.ModelEndpoint, secret string, in input) call {
 	began := time.Now()
 	got, err := s.Client.Classify(ctx, clientEndpoint(e, secret), in.Text)
+	if err == nil && got.Evasive {
+		err = &modelclient.Error{Kind: modelclient.NoVerdict, Message: got.Rationale}
+	}
 	if err != nil {
 		return call{answer: failureOf(e.Name, err), billable: got.Billable, endpointErr: err}
 	}
@@ -87,7 +90,11 @@ func (s *Service) probe(ctx context.Context, e *domain.ModelEndpoint, secret str
 			Policy:    e.PolicyDigest(),
 			Verdict:   domain.ModelUnknown,
 			Refused:   true,
-			Rationale: fmt.Sprintf("The provider refused this text with status %d, but accepts others.", failed.Status),
+			Rationale: "The model gave no verdict on this text, but does on others.",
+		}
+		if failed.Status != 0 {
+			c.answer.Rationale = fmt.Sprintf("The provider refused this text with status %d, but accepts others.",
+				failed.Status)
 		}
 	}
 }

@@ -12,11 +12,12 @@ const (
 type breaker struct {
 	failures int
 	open     bool
-	retryAt  time.Time
+	failedAt time.Time
+	probes   backoff // see worthProbing
 }
 
 // refuses reports whether requests fail without a call.
-func (b *breaker) refuses(now time.Time) bool { return b.open && now.Before(b.retryAt) }
+func (b *breaker) refuses(now time.Time) bool { return b.open && now.Sub(b.failedAt) < breakerCooldown }
 
 // capacity returns how many calls may run at once.
 func (b *breaker) capacity(now time.Time, concurrency int) int {
@@ -33,7 +34,16 @@ func (b *breaker) succeeded() { *b = breaker{} }
 
 func (b *breaker) failed(now time.Time) {
 	b.failures++
-	b.retryAt = now.Add(breakerCooldown)
+	b.failedAt = now
+	if !b.probes.waiting(now) {
+		b.probes = b.probes.extended(now, 0, maxRetryDelay)
+	}
+}
+
+// worthProbing reports whether a request that waits for the end of an outage should find out if it has come. New
+// requests do so at once, and the others ever more rarely, because a probe may be billed.
+func (b *breaker) worthProbing(queued, now time.Time) bool {
+	return queued.After(b.failedAt) || !b.probes.waiting(now)
 }
 
 // drained is called when no call is in progress, and reports whether the breaker has just opened. It does not open

@@ -182,7 +182,8 @@ func (t *term) schedule(config *moderation.ModelConfig,
 			continue
 		}
 		l.count(domain.ModelFailedQueueFull, queue.Overflow)
-		l.usage.Queued, l.usage.CircuitOpen = queue.Length, l.breaker.open
+		l.usage.Queued = queue.Length
+		l.usage.CircuitOpen = l.suspended()
 		if u := l.usage; u.Results != nil || u.LastError != "" || u.Queued != e.Status.Queued ||
 			u.CircuitOpen != e.Status.CircuitOpen || u.CallsToday != 0 {
 			updates[name], l.usage = u, domain.ModelStatus{}

@@ -32,15 +32,24 @@ func (l *lane) overBudget(own, total int) bool { return max(total, own)+own >= l
 // callsToday includes the calls in progress, and the refunds that are not stored yet.
 func (l *lane) callsToday() int { return l.endpoint.Status.CallsToday + l.usage.CallsToday }
 
-// next returns the index in the backlog of the request to send, or -1. Accounts take turns, and one that has a call in
-// progress leaves the last free slot to the others.
+// next returns the index in the backlog of the request to send, or -1. Requests that can wait come last. Accounts take
+// turns, and one that has a call in progress leaves the last free slot to the others.
 func (l *lane) next(now time.Time, free int) int {
+	if i := l.nextAmong(now, free, func(r *moderation.ModelRequest) bool { return !l.canWait(r) }); i >= 0 {
+		return i
+	}
+	return l.nextAmong(now, free, func(r *moderation.ModelRequest) bool {
+		return l.canWait(r) && l.breaker.worthProbing(r.At, now)
+	})
+}
+
+func (l *lane) nextAmong(now time.Time, free int, eligible func(*moderation.ModelRequest) bool) int {
 	best := -1
 	bestTurn := uint64(0)
 	for i := range l.backlog {
 		r := &l.backlog[i]
 		s := l.shares[r.Account()]
-		if (best < 0 || s.turn < bestTurn) && (s.running == 0 || free > 1) && l.ready(r, s, now) {
+		if (best < 0 || s.turn < bestTurn) && (s.running == 0 || free > 1) && eligible(r) && l.ready(r, s, now) {
 			best = i
 			bestTurn = s.turn
 		}
@@ -62,9 +71,11 @@ func (l *lane) acquire(account domain.ID) (before int) {
 }
 
 // release records the end of a call, and refunds it unless the endpoint has processed the text.
-func (l *lane) release(account domain.ID, c *call) {
+func (l *lane) release(r *moderation.ModelRequest, c *call) {
+	account := r.Account()
 	s := l.shares[account]
-	if c.billable || c.textErr != nil {
+	_, repeated := l.retries[r.Decision]
+	if c.billable || (c.textErr != nil && !repeated) {
 		s.calls++
 	}
 	if c.reserved && !c.billable {

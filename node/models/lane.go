@@ -1,20 +1,11 @@
 package models
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
 	"ticketing/actors/moderation"
 	"ticketing/domain"
-	"ticketing/internal/models/modelclient"
-)
-
-// A 429 response with a Retry-After of up to maxTrustedPause pauses all calls without a probe. That happens at most
-// once in trustInterval, because the text may have caused the response.
-const (
-	maxTrustedPause = 10 * time.Second
-	trustInterval   = time.Minute
 )
 
 // A lane is the work for one endpoint. The term's mutex guards it.
@@ -26,9 +17,9 @@ type lane struct {
 	breaker  breaker
 	usage    domain.ModelStatus // since the last status update
 
-	pause     backoff               // of all calls, while the endpoint is rate limited
+	pause     backoff               // of all calls, while the endpoint is rate limited or overloaded
 	trustedAt time.Time             // of the last pause without a probe
-	retries   map[domain.ID]backoff // of the requests that were rate limited while the endpoint was not
+	retries   map[domain.ID]backoff // of the requests that failed while the endpoint worked
 
 	day    time.Time
 	shares map[domain.ID]share // by account
@@ -49,6 +40,9 @@ func (l *lane) configure(e *moderation.StoredModelEndpoint) {
 		l.breaker = breaker{}
 		l.pause = backoff{}
 		clear(l.retries)
+	}
+	if e != nil && l.endpoint == nil && e.Status.CircuitOpen { // a restart or a failover does not mend an endpoint
+		l.breaker = breaker{failures: breakerThreshold, open: true}
 	}
 	if e != nil && !e.Status.Day.Equal(l.day) {
 		l.renewShares(e.Status.Day)
@@ -71,11 +65,11 @@ func (l *lane) failure(r *moderation.ModelRequest, now time.Time) string {
 	switch e := l.endpoint; {
 	case e == nil || !e.Enabled || !e.Covers(r.Space):
 		return domain.ModelFailedDisabled
-	case l.breaker.refuses(now):
+	case l.breaker.refuses(now) && !l.canWait(r):
 		return domain.ModelFailedCircuitOpen
 	case l.overBudget(l.shares[r.Account()].calls, l.callsToday()-l.running): // running calls may be refunded
 		return domain.ModelFailedBudget
-	case now.Sub(r.At) > time.Duration(e.MaxWaitSeconds)*time.Second:
+	case now.Sub(r.At) > maxOutage, !l.canWait(r) && now.Sub(r.At) > time.Duration(e.MaxWaitSeconds)*time.Second:
 		return domain.ModelFailedExpired
 	}
 	return ""
@@ -127,7 +121,7 @@ func (t *term) startCalls(l *lane) {
 	now := t.Now()
 	for l.endpoint != nil && t.ctx.Err() == nil && !l.pause.waiting(now) {
 		free := l.breaker.capacity(now, l.endpoint.Concurrency) - l.running
-		if l.pause.delay > 0 { // one call at a time finds out whether the rate limit has ended
+		if l.pause.delay > 0 { // one call at a time finds out whether the endpoint is ready again
 			free = min(free, 1-l.running)
 		}
 		if free <= 0 {
@@ -141,13 +135,36 @@ func (t *term) startCalls(l *lane) {
 		e := l.endpoint
 		l.backlog = slices.Delete(l.backlog, i, i+1)
 		used := l.acquire(r.Account())
+		probeFirst := l.canWait(&r) && l.breaker.failures > 0
 		t.start([]domain.ID{r.Decision}, func() {
-			c := t.ask(l, e, &r, used)
+			var c call
+			if probeFirst {
+				c = t.checkEndpoint(e)
+			}
+			if c.endpointErr == nil {
+				c = t.ask(l, e, &r, used)
+			}
 			if t.complete(l, e, &r, &c) {
 				t.finish(l, []domain.ID{r.Decision}, c.answer)
 			}
 		})
 	}
+}
+
+// checkEndpoint sends only a probe, so that waiting for the end of an outage uses no budget.
+func (t *term) checkEndpoint(e *moderation.StoredModelEndpoint) call {
+	secret, err := openSecret(t.Service.ClusterSecret(), e.Name, e.SealedSecret)
+	if err != nil {
+		return unreadableKey(e.Name, err)
+	}
+	var c call
+	t.Service.probe(t.ctx, &e.ModelEndpoint, secret, &c)
+	return c
+}
+
+func unreadableKey(endpoint string, err error) call {
+	const explanation = "The stored API key cannot be decrypted. Enter the key again."
+	return call{endpointErr: err, answer: failure(endpoint, domain.ModelFailedError, explanation)}
 }
 
 // ask makes the call for a request whose account has already made used calls today.
@@ -172,12 +189,9 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 	in.RuleScore = float64(r.LimitedScore) / domain.FullScore
 	secret, err := openSecret(t.Service.ClusterSecret(), e.Name, e.SealedSecret)
 	if err != nil {
-		return call{
-			reserved:    true,
-			endpointErr: err,
-			answer: failure(e.Name, domain.ModelFailedError,
-				"The stored API key cannot be decrypted. Enter the key again."),
-		}
+		c = unreadableKey(e.Name, err)
+		c.reserved = true
+		return c
 	}
 	in.AllowSwearing = r.AllowSwearing
 	in.AllowsAds = func() bool { return t.Service.allowsAds(t.ctx, r.Space) }
@@ -197,20 +211,6 @@ func (t *term) ask(l *lane, e *moderation.StoredModelEndpoint, r *moderation.Mod
 	return c
 }
 
-// needsProbe reports whether a failure has to be confirmed before it affects other requests.
-func (l *lane) needsProbe(failed *modelclient.Error, now time.Time) bool {
-	switch {
-	case failed.Kind != modelclient.RateLimited:
-		return true
-	case l.pause.waiting(now):
-		return false
-	case failed.RetryAfter > 0 && failed.RetryAfter <= maxTrustedPause && now.Sub(l.trustedAt) > trustInterval:
-		l.trustedAt = now
-		return false
-	}
-	return true
-}
-
 // complete updates the lane after a call, and starts the next ones. It reports whether the call has ended its request.
 func (t *term) complete(l *lane, e *moderation.StoredModelEndpoint, r *moderation.ModelRequest, c *call) bool {
 	if t.ctx.Err() != nil {
@@ -218,8 +218,10 @@ func (t *term) complete(l *lane, e *moderation.StoredModelEndpoint, r *moderatio
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	l.release(r.Account(), c)
-	if c.reserved && l.endpoint != nil && l.endpoint.Version == e.Version { // else it says nothing about the settings
+	l.release(r, c)
+	ended := c.answer.Verdict != "" && !l.willRetry(r, c)
+	current := l.endpoint != nil && l.endpoint.Version == e.Version // else the call says nothing about the settings
+	if current && (c.reserved || c.endpointErr != nil) {
 		t.observe(l, r, c)
 	} else if c.answer.Failure == domain.ModelFailedImage {
 		l.usage.LastError, l.usage.LastErrorAt = c.answer.Rationale, t.Now()
@@ -228,35 +230,7 @@ func (t *term) complete(l *lane, e *moderation.StoredModelEndpoint, r *moderatio
 		t.Log.Warn("external model keeps failing; suspending calls", "endpoint", l.name, "error", c.answer.Rationale)
 	}
 	t.startCalls(l)
-	return c.answer.Verdict != "" && details(cmp.Or(c.endpointErr, c.textErr)).Kind != modelclient.RateLimited
-}
-
-// observe updates the status, the breaker and the backoffs after a call. t.mu must be held.
-func (t *term) observe(l *lane, r *moderation.ModelRequest, c *call) {
-	now := t.Now()
-	if c.answer.Failure == "" {
-		l.usage.LastAnswer = now
-	} else {
-		l.usage.LastError = c.answer.Rationale
-		l.usage.LastErrorAt = now
-	}
-	if failed := details(c.textErr); failed.Kind == modelclient.RateLimited {
-		l.retries[r.Decision] = l.retries[r.Decision].extended(now, failed.RetryAfter)
-	}
-	switch failed := details(c.endpointErr); {
-	case c.endpointErr == nil:
-		if l.breaker.open {
-			t.Log.Info("external model responds again", "endpoint", l.name)
-		}
-		l.breaker.succeeded()
-		l.pause.delay = 0
-	case failed.Kind != modelclient.RateLimited:
-		l.breaker.failed(now)
-	case !l.pause.waiting(now):
-		l.pause = l.pause.extended(now, failed.RetryAfter)
-		t.Log.Warn("external model is rate limited; pausing calls", "endpoint", l.name, "pause", l.pause.until.Sub(now),
-			"error", failed.Message)
-	}
+	return ended
 }
 
 // finish commits one answer for requests of one shard. After an error they stay queued.

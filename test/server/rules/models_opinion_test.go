@@ -97,17 +97,24 @@ func TestStorySecondOpinionFromItsCard(t *testing.T) {
 		assert.Lacks(t, "the request", r.Body, "cyd", "example.org")
 	}
 
-	o.fake.Stop()
+	o.fake.Script(func(fakemodel.Request) fakemodel.Reply { return fakemodel.Reply{Status: http.StatusUnauthorized} })
 	dan := o.Member("dan")
-	assert.Equal(t, "harmless content while the model is down",
-		o.awaitAnswer(o.Comment(dan, topic.ID, "Sourdough, in my experience").ID).Status, domain.Approved)
+	taunt := o.Comment(dan, topic.ID, "Sourdough needs no marmalade")
+	assert.Equal(t, "published content while the model is down", o.LastDecision(taunt.ID).Status, domain.Approved)
 	insult := o.writeBorderline(dan, topic.ID)
 	assert.Equal(t, "an insult while the model is down", o.awaitAnswer(insult).Status, domain.Held)
 	o.TicketAbout(insult)
-	o.Until("the error is reported", func() bool { return o.saved().Status.LastError != "" })
-	o.Until("both failures are counted", func() bool { return o.saved().Status.Results[domain.ModelFailedError] == 2 })
+	o.Until("the failure is counted", func() bool {
+		status := o.saved().Status
+		return status.Results[domain.ModelFailedError] == 1 && status.Queued == 1
+	})
+	o.form("opinion-off").WantText(200, "The last call failed", "waiting 1")
 
-	o.form("opinion-off").WantText(200, "The last call failed", "without a verdict 2").
+	o.fake.Script(fakemodel.Default)
+	o.enterProvider("secret", "sk-rye")
+	assert.Equal(t, "published content after the outage", o.awaitAnswer(taunt.ID).Status, domain.Held)
+
+	o.form("opinion-off").WantText(200, "without a verdict 1").
 		Submit(opinionForm).WantText(200, "Second opinion Off")
 	o.form("opinion-remove").Submit("/moderation/models/delete?back=/plugins").WantText(200, "Set up a second opinion")
 }
