@@ -36,6 +36,8 @@ type Deployment struct {
 	Applied  []AppliedObject `cbor:"3,keyasint,omitempty" json:"applied"` // oldest first
 	Policies []Policy        `cbor:"4,keyasint" json:"policies"`
 	Strikes  StrikeSettings  `cbor:"5,keyasint" json:"strikes"`
+	// Without is [Space.Without]. It is nil only for the server.
+	Without []string `cbor:"-" json:"without,omitzero"`
 }
 
 // RecordApplied adds records, which replace those with the same directory and object.
@@ -73,8 +75,8 @@ type DryRun struct {
 	// Items is how many recent items to backtest, up to [PreviewDecisions]. With 0, the changes are only validated.
 	Items    int  `json:"items,omitzero"`
 	Excerpts bool `json:"excerpts,omitzero"` // include the start of each sample's text
-	// Without, unless it is nil, is the proposed [Space.Without] of the dry run's space. Only the server's pages set it.
-	Without []string `json:"-"`
+	// Without, unless it is nil, is the proposed [Space.Without] of the dry run's space.
+	Without []string `json:"without,omitzero"`
 }
 
 // A DraftRule is the proposed state of a rule.
@@ -121,11 +123,14 @@ type Impact struct {
 	Evaluated int `json:"evaluated"`
 	// Truncated reports that the backtest reached its limit of time or memory before it had evaluated all items.
 	Truncated bool `json:"truncated"`
+	// Sampled reports that the items were drawn from the whole period, and are not all of it. Only pages do that.
+	Sampled bool `json:"-"`
 	// Held, Rejected and Released are the items whose decision changes, by their new decision.
 	Held     ImpactGroup `json:"held"`
 	Rejected ImpactGroup `json:"rejected"`
 	Released ImpactGroup `json:"released"`
-	// Failed is the items on which a changed rule fails. FailedBefore counts those on which its current version does.
+	// Failed is the items on which a changed rule fails, even if its last good version then decides. FailedBefore counts
+	// those on which its current version fails.
 	Failed       ImpactGroup `json:"failed"`
 	FailedBefore int         `json:"failedBefore"`
 	// Queued is the items that stay published, and that only the proposed rules queue for review.
@@ -153,13 +158,14 @@ const harmfulPercent = 2
 // Harmful reports whether the change newly stops so much published content that a page asks before saving it.
 func (i *Impact) Harmful() bool { return 100*i.Stopped > harmfulPercent*i.Published }
 
-// Settled reports whether more items of the same kind are unlikely to change the result of Harmful. The count of stopped
-// items must be three standard deviations from that of a change which is just harmful.
+// Settled reports whether a sample shows the change to be plainly harmful: the count of stopped items is three standard
+// deviations above that of a change which is just harmful. No sample settles that a change is harmless, because rules
+// that count an author's items match less in it.
 func (i *Impact) Settled() bool {
 	const share = harmfulPercent / 100.0
 	expected := share * float64(i.Published)
-	distance := float64(i.Stopped) - expected
-	return distance*distance > 9*expected*(1-share)
+	excess := float64(i.Stopped) - expected
+	return excess > 0 && excess*excess > 9*expected*(1-share)
 }
 
 // An ImpactGroup counts items, and has up to [PreviewSamples] of the newest ones.
@@ -176,7 +182,9 @@ type ImpactSample struct {
 	Space    string `json:"space,omitzero"`
 	Rule     string `json:"rule,omitzero"` // the rule that stops the item, no longer stops it, or fails
 	Failure  string `json:"failure,omitzero"`
-	Text     string `json:"text,omitzero"` // only with [DryRun.Excerpts]
+	// Text, and the Error that a failed rule has logged, are set only with [DryRun.Excerpts].
+	Text  string `json:"text,omitzero"`
+	Error string `json:"error,omitzero"`
 
 	// The remaining fields are for the server's pages, and are also set only with [DryRun.Excerpts].
 

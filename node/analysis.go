@@ -59,7 +59,7 @@ func (n *Node) newInvestigations(pool *workers.Pool, index *moderation.SearchInd
 		Requests:       &n.cancelable,
 		BorrowedQuotes: n.borrowedQuotes,
 
-		IsPage:           func(post domain.ID) bool { return n.readModel.IsPage(post, n.site.Site().Purpose) },
+		IsPage:           n.isPage,
 		CommentsByOthers: func(post domain.ID) (int, error) { return n.readModel.CommentsByOthers(post) },
 	})
 }
@@ -80,3 +80,6 @@ func (n *Node) newTuner(pool *workers.Pool) *tuner.Tuner {
 func (n *Node) readAccount(ctx context.Context, id domain.ID) (domain.User, error) {
 	return n.readModel.User(ctx, id)
 }
+
+// isPage tells searches and predictions which topics stand for a blog's page, so that they leave out the same ones.
+func (n *Node) isPage(post domain.ID) bool { return n.readModel.IsPage(post, n.site.Site().Purpose) }

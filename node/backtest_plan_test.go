@@ -74,7 +74,8 @@ func TestBacktestWidensWhileTimeRemains(t *testing.T) {
 		want       outcome
 	}{
 		{"plainly harmful", "heron", 0, outcome{500, true, false}},
-		{"plainly harmless", "turnip", 0, outcome{500, false, false}},
+		{"harmless", "turnip", 0, outcome{all, false, false}},
+		{"harmless after the time limit", "turnip", 9 * time.Second, outcome{500, false, true}},
 		{"close to the threshold", "bird7", 0, full("bird7")},
 		{"harmful after the time limit", "heron", 9 * time.Second, outcome{500, true, false}},
 		{"close to the threshold after the time limit", "bird7", 9 * time.Second, outcome{500, false, true}},

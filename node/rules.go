@@ -94,6 +94,7 @@ func (n *Node) rolloutOptions() rollout.Options {
 		Usage:         n.usageOfAll,
 		Logs:          n.logsOfAll,
 		Accounts:      n.readAccount,
+		IsPage:        n.isPage,
 	}
 }
 

@@ -180,6 +180,9 @@ func (r *rulesReport) printGroup(title, opposite string, g *domain.ImpactGroup) 
 		if s.Text != "" {
 			r.line("    %q", s.Text)
 		}
+		if s.Error != "" {
+			r.line("    %s", s.Error)
+		}
 	}
 	if more := g.Count - len(g.Samples); more > 0 {
 		r.line("  and %d more", more)

@@ -30,6 +30,11 @@ type Programs interface {
 // ForKey marks a request that authenticated with an API key instead of a signed token.
 const ForKey Use = "ticketing/key"
 
+// HasScope reports whether an API key has a scope besides that of its request's route. A session has them all.
+func (who *Identity) HasScope(scope domain.Scopes) bool {
+	return who.key.IsZero() || who.scopes.Has(scope)
+}
+
 // authenticateKey authenticates an API key, and gives it the roles that its scopes grant on the request's route.
 func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 	k, hash, err := g.keyOf(c.Context(), text)
@@ -65,6 +70,7 @@ func (g *Edge) authenticateKey(c *Call, text []byte) (*Identity, error) {
 	who := *account
 	who.Roles = k.Scopes.Roles(c.Route.Scope)
 	who.key = hash
+	who.scopes = k.Scopes
 	who.Expires = k.ExpiresAt
 	if c.Route.Access == Operator { // an operator granted the route's scope
 		who.Roles |= domain.RoleOperator

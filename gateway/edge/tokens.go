@@ -73,6 +73,7 @@ type Identity struct {
 	confirmed     bool      // this node has found the token's session in the users service
 
 	key    domain.Digest // digest of the API key; zero for a session
+	scopes domain.Scopes // of the API key
 	Space  string        // the space in which Roles apply; empty means all
 	home   string        // the space to which the API key is restricted; empty means none
 	atHome domain.Roles  // the key's roles in home; it has no access elsewhere

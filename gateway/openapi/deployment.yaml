@@ -95,6 +95,7 @@ components:
         applied: {type: array, description: 'The records, oldest first.', items: {$ref: '#/components/schemas/AppliedObject'}}
         policies: {type: array, items: {$ref: '#/components/schemas/Policy'}}
         strikes: {$ref: '#/components/schemas/StrikeSettings'}
+        without: {type: array, items: {type: string}, description: The server-wide rules that are off in the space. Omitted for the server.}
     AppliedObjects:
       type: object
       additionalProperties: false
@@ -121,6 +122,11 @@ components:
         lists: {type: array, maxItems: 100, description: The named lists that change., items: {$ref: '#/components/schemas/DraftList'}}
         items: {type: integer, minimum: 0, maximum: 10000, description: The number of recent items to backtest.}
         excerpts: {type: boolean, description: Whether samples include the start of their text.}
+        without:
+          type: array
+          maxItems: 32
+          items: {type: string}
+          description: The server-wide rules that would be off in the space. Omit it to keep the current ones.
     DraftRule:
       type: object
       additionalProperties: false
@@ -170,7 +176,7 @@ components:
         held: {$ref: '#/components/schemas/ImpactGroup', description: The items that only the proposed rules hold.}
         rejected: {$ref: '#/components/schemas/ImpactGroup', description: The items that only the proposed rules reject.}
         released: {$ref: '#/components/schemas/ImpactGroup', description: The items that only the proposed rules approve.}
-        failed: {$ref: '#/components/schemas/ImpactGroup', description: The items on which a changed rule fails.}
+        failed: {$ref: '#/components/schemas/ImpactGroup', description: 'The items on which a changed rule fails, even if its last good version then decides.'}
         failedBefore: {type: integer, minimum: 0, description: The number of items on which a changed rule fails today.}
         queued: {$ref: '#/components/schemas/ImpactGroup', description: The published items that only the proposed rules queue for review.}
         messaged: {$ref: '#/components/schemas/ImpactGroup', description: The items about which only the proposed rules send a message.}
@@ -194,3 +200,4 @@ components:
         rule: {type: string, description: 'The rule that stops the item, no longer stops it, or fails.'}
         failure: {type: string}
         text: {type: string, description: 'The start of the content, up to 300 bytes. Requires `excerpts`.'}
+        error: {type: string, description: 'What a failed rule has logged. Requires `excerpts`.'}

@@ -4,6 +4,7 @@ import (
 	"encoding/json/jsontext"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"ticketing/api"
@@ -51,6 +52,10 @@ func (g *Handlers) DryRun(c *edge.Call) error {
 		return domain.InvalidField("rules", "A rule set can have at most %d rules.", domain.MaxRules)
 	case len(in.Lists) > domain.MaxNamedLists:
 		return domain.InvalidField("lists", "A dry run can change at most %d lists.", domain.MaxNamedLists)
+	case in.Without != nil && c.Space == nil:
+		return domain.InvalidField("without", "Only a space can turn off server-wide rules.")
+	case len(in.Without) > domain.MaxRules:
+		return domain.InvalidField("without", "A rule set can have at most %d rules.", domain.MaxRules)
 	}
 
 	if err := g.normalizeDraftRules(c, in.Rules); err != nil {
@@ -69,7 +74,7 @@ func (g *Handlers) DryRun(c *edge.Call) error {
 		l.Text = string(domain.ListText(storedEntries(l.Kind, read.Entries, before)))
 	}
 
-	if problems := g.uploadProblems(c, in.Rules); len(problems) > 0 {
+	if problems := append(g.uploadProblems(c, in.Rules), withoutProblems(c, in.Without)...); len(problems) > 0 {
 		return c.Respond(&domain.DryRunResult{Problems: problems}, nil)
 	}
 
@@ -99,6 +104,22 @@ func (g *Handlers) uploadProblems(c *edge.Call, rules []domain.DraftRule) []doma
 			"Try again in %v.", uploads, perHour, (wait + time.Second).Truncate(time.Second))
 	}
 	return []domain.DraftProblem{problem}
+}
+
+// withoutProblems names the server-wide rules that the caller may not turn on or off in the request's space.
+func withoutProblems(c *edge.Call, without []string) (problems []domain.DraftProblem) {
+	if without == nil || (c.Caller.Principal().Operates(domain.FirstSpace) && c.Caller.HasScope(domain.ScopeSpaces)) {
+		return nil
+	}
+
+	for _, name := range slices.Concat(without, c.Space.Without) {
+		if slices.Contains(without, name) != slices.Contains(c.Space.Without, name) {
+			message := fmt.Sprintf("Turning the server-wide rule %.64q on or off needs an operator of the server, "+
+				"or an API key for the whole server that also has the spaces scope.", name)
+			problems = append(problems, domain.DraftProblem{Field: "without", Message: message})
+		}
+	}
+	return problems
 }
 
 // normalizeDraftRules checks and normalizes rules as PutRule does.

@@ -125,7 +125,9 @@ func (r *backtestRun) oneSlot(ctx context.Context) error {
 			page = inSpace(page, r.t.Space)
 		}
 		for i := range page.Cases {
-			r.judge(&page.Cases[i])
+			if c := &page.Cases[i]; r.rules.isContent(&c.Evidence.Item) {
+				r.judge(c)
+			}
 			r.t.Done++
 			if err := r.throttle(ctx); err != nil {
 				return err

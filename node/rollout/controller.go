@@ -45,6 +45,7 @@ type Controller struct {
 	usage      func(ctx context.Context) []domain.RuleUsage
 	logs       func(ctx context.Context, rule string, limit int) []domain.RuleLog
 	accounts   replay.Accounts
+	isPage     func(post domain.ID) bool
 	mu         sync.Mutex // serializes this node's changes; control orders those of different nodes
 	jobs       domain.JobGuard
 	uploads    uploads
@@ -89,6 +90,8 @@ type Options struct {
 	Log        *slog.Logger
 	Now        func() time.Time
 	Leads      func() bool // reports whether this node leads the control service
+	// IsPage is as in [domain.PageLinkQuery].
+	IsPage func(post domain.ID) bool
 
 	// PrepareOthers asks the other nodes to prepare a rule set, and returns when they have or after a timeout.
 	PrepareOthers func(ctx context.Context, set domain.RuleSet)
@@ -107,6 +110,7 @@ func New(o Options) *Controller {
 		policy:     o.Policy,
 		moduleSize: o.ModuleSize,
 		listMemory: o.ListMemory,
+		isPage:     o.IsPage,
 		shards:     o.Shards,
 		log:        o.Log,
 		now:        o.Now,

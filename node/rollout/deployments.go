@@ -42,6 +42,11 @@ func NewDeployments(s Spaces, h *host.Host, pool *workers.Pool, requests *worker
 // Deployment implements domain.DeploymentService.
 func (s *Deployments) Deployment(ctx context.Context, space string) (domain.Deployment, error) {
 	d, err := s.spaces.rules.control.Deployment(ctx, space)
+	if err == nil && space != domain.FirstSpace {
+		var own domain.Space
+		own, err = s.spaces.Space(ctx, space)
+		d.Without = append([]string{}, own.Without...)
+	}
 	return d, domain.Wrap("rollout.Deployment", err)
 }
 
@@ -161,8 +166,6 @@ func (s *Deployments) run(ctx context.Context, by domain.Principal, space string
 	if result.Impact, err = plan.measure(ctx, d, s.pool, r, began); err != nil {
 		return result, err
 	}
-	if !plan.beforeSaving || !result.Impact.Settled() { // a settled one may have ended early
-		cache.put(key, result.Impact, s.pool.Now())
-	}
+	cache.put(key, result.Impact, s.pool.Now())
 	return result, nil
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 
 	"ticketing/actors/control"
@@ -42,6 +43,7 @@ func newDraft(s Spaces, h *host.Host, by domain.Principal, space string) *draft 
 		listMemory: m.listMemory,
 		now:        m.now,
 		accounts:   m.accounts,
+		isPage:     m.isPage,
 	}
 	return &draft{
 		rules:    rules,
@@ -64,6 +66,9 @@ func (d *draft) check(ctx context.Context, r *domain.DryRun) (err error) {
 	}
 	d.after = d.before
 	d.without = r.Without
+	if err := d.checkWithout(ctx); err != nil {
+		return err
+	}
 
 	for _, l := range r.Lists {
 		if err := d.report(domain.DraftProblem{List: l.Name}, d.changeList(ctx, &l)); err != nil {
@@ -90,6 +95,46 @@ func (d *draft) check(ctx context.Context, r *domain.DryRun) (err error) {
 		}
 	}
 	return nil
+}
+
+// checkWithout reports the server-wide rules that the draft turns off in its space, and that do not exist.
+func (d *draft) checkWithout(ctx context.Context) error {
+	if len(d.without) == 0 {
+		return nil
+	}
+	server, err := d.ruleSet(ctx, domain.FirstSpace)
+	if err != nil {
+		return err
+	}
+
+	for _, name := range d.without {
+		if !slices.ContainsFunc(server.Rules, func(r domain.Rule) bool { return r.Name == name }) {
+			message := fmt.Sprintf("Server-wide rule %.64q not found.", name)
+			d.problems = append(d.problems, domain.DraftProblem{Field: "without", Message: message})
+		}
+	}
+	return nil
+}
+
+// proposed returns a space with the server-wide rules that the draft turns off in it.
+func (d *draft) proposed(space *domain.Space) *domain.Space {
+	changed := *space
+	if d.without != nil {
+		changed.Without = d.without
+	}
+	return &changed
+}
+
+// spaceOf returns a space, or nil if it was deleted but is not erased yet.
+func (d *draft) spaceOf(ctx context.Context, slug string) (*domain.Space, error) {
+	if slug == domain.FirstSpace {
+		return &domain.Space{}, nil
+	}
+	space, err := d.spaces.Space(ctx, slug)
+	if domain.KindOf(err) == domain.NotFound {
+		return nil, nil
+	}
+	return &space, err
 }
 
 // checkListMemory reports a problem with the first changed rule whose lists do not fit beside those before it.

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"ticketing/actors/moderation"
 	"ticketing/domain"
 	"ticketing/node/workers"
 	"ticketing/plugins/backtest"
@@ -17,7 +16,6 @@ const (
 	impactTimeout = 50 * time.Second // reverse proxies commonly give up after a minute
 	pageTimeout   = 25 * time.Second // of a backtest that a page shows
 	savingTimeout = 8 * time.Second  // of one that delays a save
-	impactBytes   = 32 << 20         // of the texts in memory
 	impactBatch   = 100              // items after which previews get a turn
 )
 
@@ -42,15 +40,12 @@ type recordedCase struct {
 
 func (c *recordedCase) slot() domain.Slot { return c.Item.Author.ID.Slot() }
 
-// newest evaluates up to limit recent items. It reports whether there may be more.
-func (r *impactRun) newest(ctx context.Context, limit int) (more bool, _ error) {
-	var bySpace map[string][]recordedCase
-	err := r.pool.Borrow(ctx, func(t *workers.Throttle) (err error) {
-		bySpace, err = r.read(ctx, t, limit)
-		return err
-	})
-	if err != nil {
-		return false, err
+// evaluate replaces the result by that of some cases, which are newest first.
+func (r *impactRun) evaluate(ctx context.Context, cases []recordedCase) error {
+	r.Impact = domain.Impact{}
+	bySpace := map[string][]recordedCase{}
+	for _, c := range cases {
+		bySpace[c.Item.Space] = append(bySpace[c.Item.Space], c)
 	}
 
 	for _, slug := range slices.Sorted(maps.Keys(bySpace)) {
@@ -58,11 +53,10 @@ func (r *impactRun) newest(ctx context.Context, limit int) (more bool, _ error) 
 			break
 		}
 		if err := r.oneSpace(ctx, slug, bySpace[slug]); err != nil {
-			return false, err
+			return err
 		}
-		limit -= len(bySpace[slug])
 	}
-	return limit == 0, nil
+	return nil
 }
 
 // expired reports whether the time is up, and then marks the result as truncated.
@@ -72,68 +66,16 @@ func (r *impactRun) expired() bool {
 	return late
 }
 
-// read returns the most recent cases by space, newest first. It leaves half of the time for evaluating them.
-func (r *impactRun) read(ctx context.Context, t *workers.Throttle, limit int) (map[string][]recordedCase, error) {
-	bySpace := map[string][]recordedCase{}
-	size := 0
-	stop := t.Time().Add(r.deadline.Sub(t.Time()) / 2)
-	filter := moderation.RecentFilter{
-		Space:          r.draft.space,
-		Expected:       limit,
-		AtOnce:         true,
-		Outcomes:       true,
-		LocalSummaries: true,
-	}
-	for c, err := range r.draft.rules.moderation.RecentCases(ctx, filter) {
-		if err != nil {
-			return nil, err
-		}
-		if c == nil {
-			if err := t.Wait(ctx); err != nil {
-				return nil, err
-			}
-			if len(bySpace) > 0 && t.Time().After(stop) {
-				r.Truncated = true
-				break
-			}
-			continue
-		}
-		if size > impactBytes {
-			r.Truncated = true
-			break
-		}
-
-		item := c.Evidence.Item // a copy, so that the page can be freed
-		bySpace[item.Space] = append(bySpace[item.Space], recordedCase{
-			Case:      backtest.Case{Item: &item, Decision: c.Was.ID, Status: c.Status, Human: c.Reviewed()},
-			labeled:   c.Was.AddedLabels(),
-			staffEdit: c.Was.Editor != nil,
-		})
-		size += len(item.Text)
-		limit--
-		if limit == 0 {
-			break
-		}
-	}
-	return bySpace, nil
-}
-
 // oneSpace evaluates the cases of a space. As in other backtests, rule state starts empty in each slot.
-func (r *impactRun) oneSpace(ctx context.Context, slug string, cases []recordedCase) (err error) {
-	var space domain.Space
-	if slug != domain.FirstSpace {
-		space, err = r.draft.spaces.Space(ctx, slug)
-	}
-	if domain.KindOf(err) == domain.NotFound { // deleted, but not erased yet
-		return nil
-	}
-	if err != nil {
+func (r *impactRun) oneSpace(ctx context.Context, slug string, cases []recordedCase) error {
+	space, err := r.draft.spaceOf(ctx, slug)
+	if space == nil || err != nil {
 		return err
 	}
 
 	if r.pair == nil || r.pairSpace != slug {
 		r.closePair()
-		if r.pair, err = r.draft.openPair(ctx, &space); err != nil {
+		if r.pair, err = r.draft.openPair(ctx, space); err != nil {
 			return err
 		}
 		r.pairSpace = slug
@@ -189,7 +131,7 @@ func (r *impactRun) oneSlot(ctx context.Context, pair *rulePair, cases []recorde
 		}
 
 		before, after := author.decide(pair, c)
-		r.Add(&c.Case, before, after, pair.changes)
+		r.Add(&c.Case, before, after, pair)
 		r.countUnrecorded(pair, c)
 		return true
 	})

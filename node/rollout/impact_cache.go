@@ -61,7 +61,7 @@ func impactKey(d *draft, r *domain.DryRun) domain.Digest {
 }
 
 func (c *impactCache) put(key domain.Digest, impact *domain.Impact, now time.Time) {
-	if impact.Truncated || impact.Evaluated < impactReuseFrom {
+	if impact.Truncated || impact.Sampled || impact.Evaluated < impactReuseFrom {
 		return
 	}
 

@@ -8,68 +8,88 @@ import (
 	"ticketing/node/workers"
 )
 
-// firstWindow is enough items to show that a change which stops none of them is harmless; see [domain.Impact.Settled].
-const firstWindow = 500
+// firstSample has about 50 items of a change that stops a tenth of the period, where 20 are plainly harmful.
+const firstSample = 500
 
 // An impactPlan says how long a backtest may take, and when it has seen enough.
 type impactPlan struct {
 	limit time.Duration
-	// overtime is how much longer the first window may take, because a late result is better than none.
+	// overtime is how much longer the first sample may take, because a late result is better than none.
 	overtime time.Duration
-	// beforeSaving ends the backtest as soon as the change is plainly harmful or plainly harmless.
+	// beforeSaving ends the backtest as soon as the change is plainly harmful.
 	beforeSaving bool
-	// onePass asks for all items at once. Smaller windows would use time that a complete result may need.
+	// onePass evaluates all items at once. Samples would use time that a complete result may need.
 	onePass bool
 }
 
-// measure backtests a draft on ever larger windows of the newest items, and returns the result that covers the most.
-// Each window starts again, because rule state and labels depend on the items before. A complete result therefore
-// equals that of a backtest which asks for just as many items.
+// measure backtests a draft.
 func (p impactPlan) measure(ctx context.Context, d *draft, pool *workers.Pool, r *domain.DryRun,
-	began time.Time) (best *domain.Impact, _ error) {
+	began time.Time) (*domain.Impact, error) {
 	run := impactRun{draft: d, pool: pool, deadline: began.Add(p.limit + p.overtime)}
 	run.Excerpts = r.Excerpts
 	defer run.closePair()
 
-	window := windowUpTo(firstWindow, r.Items)
+	var items period
+	err := pool.Borrow(ctx, func(t *workers.Throttle) (err error) {
+		halfTime := t.Time().Add(run.deadline.Sub(t.Time()) / 2)
+		items, err = d.readPeriod(ctx, t, r.Items, halfTime)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+
+	impact, err := p.widen(ctx, &run, &items, began.Add(p.limit))
+	if err != nil {
+		return nil, err
+	}
+	impact.Truncated = impact.Truncated || items.cut
+	return impact, nil
+}
+
+// widen evaluates ever larger samples of a period, and at last all of it. Each starts again, because rule state and
+// labels depend on the items before. If the time runs out, the result is that of the last complete sample: an
+// interrupted one lacks whole authors and spaces, so it counts only if it has found the change harmful.
+func (p impactPlan) widen(ctx context.Context, run *impactRun, items *period,
+	deadline time.Time) (best *domain.Impact, _ error) {
+	all := len(items.cases)
+	size := sampleUpTo(firstSample, all)
 	if p.onePass {
-		window = r.Items
+		size = all
 	}
 
 	for {
-		windowBegan := pool.Now()
-		run.Impact = domain.Impact{}
-		more, err := run.newest(ctx, window)
-		if err != nil {
+		began := run.pool.Now()
+		if err := run.evaluate(ctx, items.sample(size)); err != nil {
 			return nil, err
 		}
-
-		if best == nil || !run.Truncated || run.Evaluated > best.Evaluated {
+		run.Sampled = size < all
+		if best == nil || !run.Truncated || (run.Settled() && !best.Harmful()) {
 			best = new(run.Impact)
 		}
-		if !run.Truncated && (!more || window == r.Items || (p.beforeSaving && best.Settled())) {
+		if !run.Truncated && (size == all || (p.beforeSaving && best.Settled())) {
 			return best, nil
 		}
 
-		run.deadline = began.Add(p.limit)
+		run.deadline = deadline
 		if run.Truncated || run.expired() {
 			best.Truncated = true
 			return best, nil
 		}
 
-		now := pool.Now()
-		forAll := now.Sub(windowBegan) * time.Duration(r.Items/window)
-		window = windowUpTo(4*window, r.Items)
-		if !p.beforeSaving && now.Add(2*forAll).Before(run.deadline) {
-			window = r.Items
+		now := run.pool.Now()
+		forAll := now.Sub(began) * time.Duration(all/size)
+		size = sampleUpTo(4*size, all)
+		if now.Add(forAll).Before(deadline) {
+			size = all
 		}
 	}
 }
 
-// windowUpTo returns all items instead of a window that would save less than half of the work.
-func windowUpTo(window, all int) int {
-	if 2*window >= all {
+// sampleUpTo returns all items instead of a sample that would save less than half of the work.
+func sampleUpTo(size, all int) int {
+	if 2*size >= all {
 		return all
 	}
-	return window
+	return size
 }

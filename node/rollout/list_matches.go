@@ -48,7 +48,7 @@ func (s *Deployments) MatchList(ctx context.Context, by domain.Principal, space,
 func (s *Deployments) tallyPublished(ctx context.Context, t *workers.Throttle, space string, tally *lists.Tally) error {
 	left := domain.PreviewDecisions
 	stop := t.Time().Add(listMatchTimeout)
-	for c, err := range s.spaces.rules.moderation.RecentCases(ctx, moderation.RecentFilter{Space: space, Expected: left}) {
+	for c, err := range s.spaces.rules.recentContent(ctx, moderation.RecentFilter{Space: space, Expected: left}) {
 		if err != nil {
 			return err
 		}

@@ -66,9 +66,8 @@ func (p *Previews) run(ctx context.Context, r *domain.PreviewRequest,
 	defer judge.Close()
 	run := previewRun{
 		Throttle:   t,
-		console:    p.rules.console,
+		rules:      p.rules,
 		preview:    backtest.NewPreview(judge),
-		evidence:   p.rules.moderation,
 		fillHandle: p.rules.accounts.HandleFiller(ctx, r.Config),
 		authors:    recentNames{seen: map[string]bool{}},
 		filter: moderation.RecentFilter{
@@ -94,9 +93,8 @@ func (p *Previews) run(ctx context.Context, r *domain.PreviewRequest,
 // A previewRun feeds stored content to one preview.
 type previewRun struct {
 	*workers.Throttle
-	console    domain.RuleConsole
+	rules      *Controller
 	preview    *backtest.Preview
-	evidence   moderation.Client
 	filter     moderation.RecentFilter
 	truncated  bool
 	fillHandle func(*domain.Item)
@@ -108,7 +106,7 @@ func (r *previewRun) tests(ctx context.Context, tests []domain.PreviewTest) ([]*
 	for i, test := range tests {
 		if test.Item != nil {
 			results[i] = r.preview.Test(&domain.Decision{}, &backtest.Case{Item: test.Item, Rules: test.Outcomes})
-		} else if c, err := r.evidence.RecentCase(ctx, r.filter, test.Decision); err != nil {
+		} else if c, err := r.rules.moderation.RecentCase(ctx, r.filter, test.Decision); err != nil {
 			return nil, err
 		} else if c != nil {
 			results[i] = r.preview.Test(&c.Was, r.convert(c))
@@ -123,7 +121,7 @@ func (r *previewRun) tests(ctx context.Context, tests []domain.PreviewTest) ([]*
 func (r *previewRun) scan(ctx context.Context) error {
 	r.Account() // loading the draft may have compiled its plugin, which must not use up the scan's time
 	deadline := r.Time().Add(previewTimeout)
-	for c, err := range r.evidence.RecentCases(ctx, r.filter) {
+	for c, err := range r.rules.recentContent(ctx, r.filter) {
 		if c != nil {
 			r.authors.add(&c.Evidence.Item)
 		}

@@ -39,7 +39,7 @@ func stopsNames(rule *domain.Rule) bool {
 // names evaluates the collected names as if their authors chose them when they signed up.
 func (r *previewRun) names(ctx context.Context, rule domain.Rule) (*domain.NamePreview, error) {
 	rule.ForNames = true
-	judge, err := r.console.Consult(ctx, rule)
+	judge, err := r.rules.console.Consult(ctx, rule)
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"ticketing/domain"
 	"ticketing/internal/rules/rulefield"
+	"ticketing/plugins/host"
 	"ticketing/plugins/memstate"
 )
 
@@ -31,6 +32,11 @@ type pairedRule struct {
 	state      *memstate.State
 	last       *recordedCase
 	outcomes   []domain.RuleOutcome // for last; empty if the rule does not apply
+
+	sandbox *host.Host
+	logged  string // the error about last, if the rule has failed on it
+	// withFallback opens the rule with its last good version. It is nil if there is none, and once it has been called.
+	withFallback func() (domain.Judge, error)
 }
 
 // openPair starts the rules that run in a space. The caller closes the pair.
@@ -55,9 +61,9 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 	if err != nil {
 		return err
 	}
-	proposedSpace := *space
-	if d.without != nil && owner == domain.FirstSpace {
-		proposedSpace.Without = d.without
+	proposedSpace := space
+	if owner == domain.FirstSpace {
+		proposedSpace = d.proposed(space)
 	}
 	for _, r := range after.Rules {
 		switched := slices.Contains(space.Without, r.Name) != slices.Contains(proposedSpace.Without, r.Name)
@@ -73,12 +79,12 @@ func (p *rulePair) add(ctx context.Context, d *draft, owner string, space *domai
 			return err
 		}
 		p.before = append(p.before, current[r.Name])
-		p.entangled = p.entangled || (p.changes(current[r.Name].name) && readsOtherRules(&r, versions))
+		p.entangled = p.entangled || (p.Changes(current[r.Name].name) && readsOtherRules(&r, versions))
 	}
 
-	for _, r := range rulesInOrder(&after, owner, &proposedSpace, versions) {
+	for _, r := range rulesInOrder(&after, owner, proposedSpace, versions) {
 		proposed := current[r.Name]
-		changed := p.changes(domain.SpaceRuleName(owner, r.Name))
+		changed := p.Changes(domain.SpaceRuleName(owner, r.Name))
 		dependent := readsOtherRules(&r, versions)
 		if changed || dependent {
 			if proposed, err = p.open(ctx, d, owner, r, versions); err != nil {
@@ -101,8 +107,9 @@ func readsOtherRules(r *domain.Rule, versions []domain.PluginVersion) bool {
 		slices.ContainsFunc(fields, func(f *rulefield.Field) bool { return f.ID == rulefield.AuthorLabels })
 }
 
-// open starts a rule's active version alone. A version that is quarantined for its failures runs too, so that its fix
-// does not seem to release all content. One that lacks a required signature does not run.
+// open starts a rule's active version. A version that is quarantined for its failures runs too, so that its fix does
+// not seem to release all content. One that lacks a required signature does not run. The last good version may have
+// large lists, so it is loaded only after a failure.
 func (p *rulePair) open(ctx context.Context, d *draft, owner string, r domain.Rule,
 	versions []domain.PluginVersion) (*pairedRule, error) {
 	alone := domain.Rule{
@@ -124,7 +131,19 @@ func (p *rulePair) open(ctx context.Context, d *draft, owner string, r domain.Ru
 	if err != nil {
 		return nil, err
 	}
-	opened := &pairedRule{name: alone.Name, judge: judge, fillHandle: d.rules.accounts.HandleFiller(ctx, r.Config)}
+	opened := &pairedRule{
+		name:       alone.Name,
+		judge:      judge,
+		fillHandle: d.rules.accounts.HandleFiller(ctx, r.Config),
+		sandbox:    d.sandbox,
+	}
+	if owner == domain.FirstSpace && !r.Previous.IsZero() && !r.Barred { // a space's own rule has no fallback
+		opened.withFallback = func() (domain.Judge, error) {
+			alone.Previous = r.Previous
+			alone.PrevConf = r.PrevConf
+			return d.sandbox.Open(ctx, domain.RuleSet{Rules: []domain.Rule{alone}})
+		}
+	}
 	p.opened = append(p.opened, opened)
 	return opened, nil
 }
@@ -135,7 +154,13 @@ func (p *rulePair) close() {
 	}
 }
 
-func (p *rulePair) changes(rule string) bool { return slices.Contains(p.changed, rule) }
+// Changes implements [backtest.Change].
+func (p *rulePair) Changes(rule string) bool { return slices.Contains(p.changed, rule) }
+
+// ErrorOf implements [backtest.Change].
+func (p *rulePair) ErrorOf(rule string) string {
+	return p.after[slices.IndexFunc(p.after, func(r *pairedRule) bool { return r.name == rule })].logged
+}
 
 // reset empties the rules' state. The following items must be from one slot, in the order of their times.
 func (p *rulePair) reset() {
@@ -159,7 +184,7 @@ func (p *rulePair) agrees(c *recordedCase) bool {
 
 	before := p.findings(p.before, c)
 	after := p.findings(p.after, c)
-	failed := slices.ContainsFunc(after, func(o domain.RuleOutcome) bool { return o.Failure != "" })
+	failed := slices.ContainsFunc(after, func(o domain.RuleOutcome) bool { return o.Failure+o.FellBack != "" })
 	return !failed && reflect.DeepEqual(before, after)
 }
 
@@ -167,7 +192,7 @@ func (p *rulePair) agrees(c *recordedCase) bool {
 // leaves out the outcomes that have none.
 func (p *rulePair) findings(rules []*pairedRule, c *recordedCase) (found []domain.RuleOutcome) {
 	for _, r := range rules {
-		if !p.changes(r.name) {
+		if !p.Changes(r.name) {
 			continue
 		}
 
@@ -177,6 +202,7 @@ func (p *rulePair) findings(rules []*pairedRule, c *recordedCase) (found []domai
 				Labels:      o.Labels,
 				LabelScores: o.LabelScores,
 				Failure:     o.Failure,
+				FellBack:    o.FellBack,
 				Review:      o.Review,
 				Matches:     o.Matches,
 				Exempts:     o.Exempts,
@@ -207,7 +233,42 @@ func (r *pairedRule) evaluate(c *recordedCase, item *domain.Item, earlier []doma
 
 	r.fillHandle(item)
 	r.last = c
-	r.outcomes = r.judge.Judge(item, &domain.StateWithOutcomes{RuleState: r.state, Outcomes: earlier}).Outcomes
+	state := &domain.StateWithOutcomes{RuleState: r.state, Outcomes: earlier}
+	r.outcomes = r.judge.Judge(item, state).Outcomes
+	if len(r.outcomes) > 0 && r.outcomes[0].Failure+r.outcomes[0].FellBack != "" {
+		r.logged = r.loggedError(item)
+		if r.loadFallback() {
+			r.outcomes = r.judge.Judge(item, state).Outcomes // a failure has left the state as it was
+		}
+	}
 	r.state.Settle()
 	return r.outcomes
+}
+
+// loadFallback reports whether the rule has just got its last good version. The server, too, goes without one that
+// cannot be loaded.
+func (r *pairedRule) loadFallback() bool {
+	if r.withFallback == nil {
+		return false
+	}
+	judge, err := r.withFallback()
+	r.withFallback = nil
+	if err != nil {
+		return false
+	}
+
+	r.judge.Close()
+	r.judge = judge
+	return true
+}
+
+// loggedError returns the line about a failure that the rule's log would have on the server.
+func (r *pairedRule) loggedError(item *domain.Item) string {
+	const lines = 20 // the fallback may have logged some since
+	for _, l := range slices.Backward(r.sandbox.Logs(r.name, lines)) {
+		if l.Item == item.ID && l.Level == "error" {
+			return l.Text
+		}
+	}
+	return ""
 }

@@ -1,6 +1,7 @@
 package backtest
 
 import (
+	"cmp"
 	"slices"
 
 	"ticketing/domain"
@@ -20,23 +21,42 @@ func (p *Comparison) AddUnchanged(c *Case) {
 	}
 }
 
+// A Change describes the rules that differ, by the names that they have in outcomes.
+type Change interface {
+	Changes(rule string) bool
+	// ErrorOf returns what the proposed version has logged about its failure on the last case, or "".
+	ErrorOf(rule string) string
+}
+
 // Add counts a case that the current rules decide as before, and the proposed rules as after. Only the failures of the
-// rules for which changed returns true are counted.
-func (p *Comparison) Add(c *Case, before, after *domain.Decision, changed func(rule string) bool) {
+// changed rules are counted.
+func (p *Comparison) Add(c *Case, before, after *domain.Decision, change Change) {
 	p.AddUnchanged(c)
-	p.compareFailures(c, before, after, changed)
+	p.compareFailures(c, before, after, change)
 	p.compareStatus(c, before, after)
 	p.compareEffects(c, before, after)
 }
 
-func (p *Comparison) compareFailures(c *Case, before, after *domain.Decision, changed func(rule string) bool) {
-	failed := func(o domain.RuleOutcome) bool { return o.Failure != "" && changed(o.Rule) }
+func (p *Comparison) compareFailures(c *Case, before, after *domain.Decision, change Change) {
+	failed := func(o domain.RuleOutcome) bool { return o.Failure+o.FellBack != "" && change.Changes(o.Rule) }
 	if slices.ContainsFunc(before.Rules, failed) {
 		p.FailedBefore++
 	}
-	if o := findOutcome(after, failed); o != nil {
-		p.count(&p.Failed, c, o)
+	o := findOutcome(after, failed)
+	if o == nil {
+		return
 	}
+
+	logged := change.ErrorOf(o.Rule)
+	if logged == "" && len(p.Failed.Samples) > 0 { // the log has a rate limit, and a sample needs its error
+		p.Failed.Count++
+		return
+	}
+	s := p.sample(c, &domain.RuleOutcome{Rule: o.Rule, Failure: cmp.Or(o.FellBack, o.Failure)})
+	if p.Excerpts {
+		s.Error = logged
+	}
+	addSample(&p.Failed, s)
 }
 
 func (p *Comparison) compareStatus(c *Case, before, after *domain.Decision) {
@@ -99,12 +119,13 @@ func findOutcome(d *domain.Decision, match func(domain.RuleOutcome) bool) *domai
 	return nil
 }
 
-// count adds a case to a group. cause is nil if every rule abstained. Without Excerpts, a sample does not have the rule's
-// own words, which could quote any part of the content.
+// count adds a case to a group. cause is nil if every rule abstained.
 func (p *Comparison) count(g *domain.ImpactGroup, c *Case, cause *domain.RuleOutcome) {
-	if cause == nil {
-		cause = &domain.RuleOutcome{}
-	}
+	addSample(g, p.sample(c, cmp.Or(cause, &domain.RuleOutcome{})))
+}
+
+// sample leaves out the rule's own words unless Excerpts is set, because they could quote any part of the content.
+func (p *Comparison) sample(c *Case, cause *domain.RuleOutcome) domain.ImpactSample {
 	s := domain.ImpactSample{Decision: c.Decision, Space: c.Item.Space, Rule: cause.Rule, Failure: cause.Failure}
 	if p.Excerpts {
 		s.Text = c.Item.Excerpt(SampleBytes)
@@ -112,7 +133,10 @@ func (p *Comparison) count(g *domain.ImpactGroup, c *Case, cause *domain.RuleOut
 		s.Written = c.Item.At
 		s.Status = c.Status
 	}
+	return s
+}
 
+func addSample(g *domain.ImpactGroup, s domain.ImpactSample) {
 	i, _ := slices.BinarySearchFunc(g.Samples, s, func(a, b domain.ImpactSample) int {
 		return b.Decision.Time().Compare(a.Decision.Time())
 	})
