@@ -24,6 +24,7 @@ const (
 	listsDir      = "lists"
 	policiesDir   = "policies"
 	strikesFile   = "strikes.json"
+	inheritedFile = "inherited.json"
 )
 
 // directory is the content of a rules directory.
@@ -54,7 +55,8 @@ func readDirectory(ctx context.Context, o *Options, s *server) (*directory, erro
 		d.eachFile(conditionsDir, ".json", d.readCondition),
 		d.eachFile(listsDir, ".txt", d.readList),
 		d.eachFile(policiesDir, ".json", d.readPolicy),
-		d.readStrikes())
+		d.readStrikes(),
+		d.readInherited())
 }
 
 // entries lists a subdirectory, without documentation and the files that editors and operating systems leave behind.
@@ -199,6 +201,8 @@ func (d *directory) pathsOf(key Key) []string {
 		return []string{filepath.Join(conditionsDir, filepath.Base(d.files[key].path))}
 	case Order:
 		return []string{conditionsDir}
+	case Inherited:
+		return []string{inheritedFile}
 	}
 	return []string{strikesFile}
 }

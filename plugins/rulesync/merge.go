@@ -235,6 +235,8 @@ func (m *merge) compare(ctx context.Context) []comparison {
 			c.unseen = a
 		case !wasPulled && m.replaceable(&c):
 			c.base = c.server
+		case key.Kind == Inherited && c.base == "" && c.server == fingerprint(inheritedOf(nil)): // a lock without it
+			c.base = c.server
 		}
 		all = append(all, c)
 	}

@@ -52,7 +52,9 @@ func (d *directory) searchMisplaced(sub string, depth int) {
 // isRead reports whether path is a regular entry of the directory. Whether case matters depends on the file system.
 func (d *directory) isRead(path string) bool {
 	info, err := os.Stat(path)
-	names := []string{pluginsDir, settingsDir, conditionsDir, listsDir, policiesDir, strikesFile, lockFile}
+	names := []string{
+		pluginsDir, settingsDir, conditionsDir, listsDir, policiesDir, strikesFile, inheritedFile, lockFile,
+	}
 	return err == nil && slices.ContainsFunc(names, func(name string) bool {
 		regular, err := os.Stat(filepath.Join(d.path, name))
 		return err == nil && os.SameFile(info, regular)

@@ -25,6 +25,7 @@ const (
 	List      Kind = "list"      // namedList
 	Policy    Kind = "policy"    // client.NewPolicy
 	Strikes   Kind = "strikes"   // domain.StrikeSettings
+	Inherited Kind = "inherited" // inherited; only in a space
 	Order     Kind = "order"     // sequence; the order of the conditions
 )
 
@@ -42,7 +43,9 @@ func (k Key) compare(other Key) int { return cmp.Compare(k.String(), other.Strin
 func conditionsKey() Key { return Key{Rule, domain.ConditionsRule} }
 
 // permanent reports whether the server always has the object, so that it cannot be pruned.
-func (k Key) permanent() bool { return k.Kind == Strikes || k == conditionsKey() }
+func (k Key) permanent() bool {
+	return k.Kind == Strikes || k.Kind == Inherited || k == conditionsKey()
+}
 
 // objects holds values in a normal form, in which a file equals what the server makes of it.
 type objects map[Key]any
@@ -166,6 +169,7 @@ func putPolicy(id string, p client.NewPolicy) *domain.ChangePolicies {
 func defaults() objects {
 	stock := new(domain.Site).Policies(domain.FirstSpace)
 	all := policyObjects(stock.Policies, stock.Strikes)
+	all[inheritedKey()] = inheritedOf(nil)
 	for _, r := range rules.Builtin() {
 		if r.Active || r.Name == domain.ConditionsRule {
 			all[Key{Rule, r.Name}] = settings{Version: builtIn, Config: r.Config}

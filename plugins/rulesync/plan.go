@@ -82,6 +82,7 @@ func NewPlan(ctx context.Context, o *Options) (*Plan, error) {
 		return p, nil
 	}
 
+	p.planInherited()
 	err = errors.Join(p.planRules(), p.planConditions(), p.planLists(), p.planPolicies())
 	slices.SortStableFunc(p.steps, func(a, b step) int { return cmp.Compare(a.phase, b.phase) })
 	return p, err
@@ -144,7 +145,7 @@ type Backtest struct {
 // Check has the server validate all changes together, without storing anything, and warns of rules that fail on long
 // content. The impact is nil if no backtest was requested, or if the changes cannot affect a decision.
 func (p *Plan) Check(ctx context.Context, b Backtest) (*domain.Impact, error) {
-	if len(p.dryRun.Rules)+len(p.dryRun.Lists) == 0 {
+	if len(p.dryRun.Rules)+len(p.dryRun.Lists) == 0 && p.dryRun.Without == nil {
 		return nil, nil
 	}
 	p.dryRun.Items = b.Items
@@ -161,6 +162,8 @@ func (p *Plan) Check(ctx context.Context, b Backtest) (*domain.Impact, error) {
 	}
 	for _, problem := range result.Problems {
 		switch {
+		case problem.Field == "without" && problem.Rule == "":
+			err = errors.Join(err, p.dir.source(inheritedKey()).errorAt(nil, problem.Message))
 		case problem.List != "":
 			err = errors.Join(err, p.dir.source(Key{List, problem.List}).errorAt(nil, problem.Message))
 		case problem.Rule == domain.ConditionsRule:

@@ -40,6 +40,9 @@ func readServer(ctx context.Context, api *client.Client) (_ *server, err error) 
 	}
 
 	s.objects = policyObjects(s.Policies, s.Strikes)
+	if s.Without != nil {
+		s.objects[inheritedKey()] = inheritedOf(s.Without)
+	}
 	for _, p := range s.Policies {
 		s.etags[Key{Policy, p.ID}] = fmt.Sprintf(`"%d"`, p.Version)
 	}
