@@ -121,7 +121,7 @@ var english = map[string]string{
 	"confirm":         "Confirm your email address to get emails about replies.",
 
 	"rejectNote":  "If you send this as it is, it will be rejected. You can then appeal.",
-	"holdNote":    "If you send this as it is, a moderator will check it before it is published.",
+	"holdNote":    "If you send this as it is, it will not be published without a review.",
 	"publishNote": "You can still send this as it is.",
 	"sendAnyway":  "Send anyway",
 

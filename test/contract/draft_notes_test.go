@@ -28,7 +28,7 @@ const (
 	hangingCheck = `!!(window.stub = () => new Promise(() => {}))`
 	// patientSend keeps a slow test machine from sending a form before its check has answered.
 	patientSend = `(set => !!(window.setTimeout = (f, delay, ...rest) =>
-		set(f, delay === 1000 && !window.stub ? 60000 : delay, ...rest)))(setTimeout)`
+		set(f, delay === 5000 && !window.stub ? 60000 : delay, ...rest)))(setTimeout)`
 )
 
 func TestCorrectingDraftsInBrowser(t *testing.T) {
@@ -139,6 +139,16 @@ func sendsRepliesAndEdits(b *tab, post, comment string) {
 	b.shows(form+".draft-notes", "Please add a price")
 	b.click(form + ".buttons a")
 
+	ask[bool](b, failingCheck+`&& !(checks = 0)`)
+	b.click(comment + " > article [data-icon=reply]")
+	b.retype(form+"textarea", "Selling a lamp.")
+	b.waitFor("the check has failed", `checks > 0`)
+	ask[bool](b, `!(window.stub = null)`)
+	b.click(form + ".buttons button")
+	b.shows(form+".draft-notes", "Please add a price")
+	b.click(form + ".anyway")
+	b.shows(".thread .text", "Selling a lamp.")
+
 	for stub, text := range map[string]string{failingCheck: "Selling a book.", hangingCheck: "Selling a table."} {
 		ask[bool](b, stub)
 		reply(text)
@@ -174,6 +184,13 @@ func correctsDraftAsGuest(r *reader, page *tab) {
 	page.picture("draft-notes-widget-edit")
 	r.click("for $40", "Send anyway")
 	r.sees("This was rejected")
+
+	r.eval(failingCheck + `&& !(checks = 0)`)
+	r.write("Write a comment", "Selling a lamp.")
+	r.until(`checks > 0`)
+	r.eval(`!(window.stub = null)`)
+	r.click("", "Comment")
+	r.sees("Please add a price")
 
 	r.eval(failingCheck)
 	r.write("Write a comment", "Selling a book.")

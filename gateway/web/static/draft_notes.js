@@ -4,7 +4,7 @@
   "use strict";
 
   const typingPause = 800; // milliseconds
-  const sendTimeout = 1000; // after which a form is sent without its check
+  const sendTimeout = 5000; // after which a form is sent without its check
 
   /** @typedef {{action: string, html: string}} Note */
 
@@ -17,7 +17,7 @@
   /** @param {Note[]} notes */
   function outcomeOf(notes) {
     if (has(notes, "reject")) return "If you send this as it is, it will be rejected. You can then appeal.";
-    if (has(notes, "hold")) return "If you send this as it is, a moderator will check it before it is published.";
+    if (has(notes, "hold")) return "If you send this as it is, it will not be published without a review.";
     return "You can still send this as it is.";
   }
 
@@ -26,7 +26,7 @@
     timer = 0;
     composing = false; // with an input method
     waiting = false; // Send was pressed, and the check has not answered yet
-    /** @type {{draft: string, notes: Promise<Note[]>} | null} */
+    /** @type {{draft: string, notes: Note[]} | null} the last check that has succeeded */
     latest = null;
     /** @type {string | null} the draft that may be sent without another check */
     accepted = null;
@@ -87,23 +87,23 @@
     }
 
     /**
-     * Returns a draft's notes. A check that fails has none.
+     * Returns a draft's notes. A check that fails has none, and is repeated on sending.
      * @param {string} draft
      * @returns {Promise<Note[]>}
      */
-    check(draft) {
-      if (!draft) return Promise.resolve([]);
+    async check(draft) {
+      if (!draft) return [];
       if (this.latest?.draft === draft) return this.latest.notes;
 
       const query = new URLSearchParams({lang: document.documentElement.lang});
       const space = new URL(this.form.action).searchParams.get("space");
       if (space) query.set("space", space);
       const headers = {"Content-Type": "application/json", "X-CSRF-Token": this.form.csrf_token.value};
-      const notes = fetch("/api/drafts/check?" + query, {method: "POST", headers, body: draft})
+      const notes = await fetch("/api/drafts/check?" + query, {method: "POST", headers, body: draft})
         .then((response) => response.json())
-        .then((result) => result.notes ?? [], () => []);
-      this.latest = {draft, notes};
-      return notes;
+        .then((result) => result.notes, () => null);
+      if (notes) this.latest = {draft, notes};
+      return notes ?? [];
     }
 
     schedule() {

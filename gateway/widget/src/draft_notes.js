@@ -2,7 +2,7 @@ import {button, h, render} from "./dom.js";
 import {parseMarkup} from "./markup.js";
 
 /** In milliseconds: the pause in typing before a check, and how long sending waits for one. */
-const typingPause = 800, sendTimeout = 1000;
+const typingPause = 800, sendTimeout = 5000;
 
 /**
  * @param {DraftNote[]} notes
@@ -21,8 +21,8 @@ export function draftNotes(thread, draft, target) {
   const element = h("div", {class: "notes", role: "status", tabindex: -1});
   /** @type {DraftNote[]} */
   let shown = [];
-  /** @type {Promise<DraftNote[]>} */
-  let answer;
+  /** @type {DraftNote[]} from the last check that has succeeded */
+  let answer = [];
   let checked = "", timer = 0, skip = false, composing = false;
 
   const anyway = button("secondary", () => {
@@ -31,16 +31,18 @@ export function draftNotes(thread, draft, target) {
   }, text.get("sendAnyway"));
   anyway.hidden = true;
 
-  /** Returns the draft's notes. A check that fails has none. */
-  const check = () => {
+  /** Returns the draft's notes. A check that fails has none, and is repeated on sending. */
+  const check = async () => {
     const json = {...target(), text: field.value, images: draft.images.map(({id, alt}) => ({id, alt}))};
     const isWanted = thread.data?.checkDrafts && thread.access !== "anonymous" && !draft.isEmpty;
     const state = JSON.stringify([json, isWanted, thread.access, draft.key]);
-    if (state !== checked) {
-      checked = state;
-      answer = isWanted ? thread.api.check(json).catch(() => []) : Promise.resolve([]);
-    }
-    return answer;
+    if (state === checked) return answer;
+
+    const notes = isWanted ? await thread.api.check(json).catch(() => null) : [];
+    if (!notes) return [];
+    checked = state;
+    answer = notes;
+    return notes;
   };
 
   /** @param {DraftNote[]} notes */

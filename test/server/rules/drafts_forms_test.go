@@ -67,7 +67,7 @@ func TestCommentsAndEditsWithoutScriptsReturnWithTheirNotes(t *testing.T) {
 	page := s.Get(ada.Token(), topic)
 
 	sendForm(s, ada, page, topic+"/comments", "text", "A swap?").
-		Want(200, "A swap?", "We check swaps.", "a moderator will check it")
+		Want(200, "A swap?", "We check swaps.", "not be published without a review")
 	sendForm(s, ada, page, topic+"/comments", "text", "Thanks!").Want(200, "A like says it too.", "can still send")
 	link := must(url.Parse(sendForm(s, ada, page, topic+"/comments", "text", "It is red.").WantRedirect().Location()))
 
