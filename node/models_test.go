@@ -193,8 +193,9 @@ func TestModelStopsUnderLoad(t *testing.T) {
 		t.Errorf("%d calls run at once", n)
 	}
 	f.fake.Stop()
+	f.awaitOpenCircuit(clock)
 	results := f.finished(append(ids, f.submit(20, "Good evening")...), domain.Approved)
-	if results[domain.ModelFailedError] == 0 || results[domain.ModelFailedCircuitOpen] == 0 {
+	if results[domain.ModelFailedCircuitOpen] != 60 {
 		t.Errorf("the results are %v", results)
 	}
 	f.awaitMetric(`ticketing_model_circuit_open{endpoint="second"} 1`)
@@ -202,7 +203,7 @@ func TestModelStopsUnderLoad(t *testing.T) {
 
 	f.fake.Script(fakemodel.Default)
 	f.fake.Restart()
-	clock.by.Add(int64(time.Minute))
+	clock.by.Add(int64(time.Hour))
 	f.finished(f.submit(2, fakemodel.Trigger), domain.Held)
 	f.awaitMetric(`ticketing_model_circuit_open{endpoint="second"} 0`)
 }
@@ -214,10 +215,10 @@ func TestEveryModelFailureEndsTheWait(t *testing.T) {
 		s.HideWhileWaiting, s.OnFailure, s.MaxWaitSeconds = true, domain.ModelFailureHold, 120
 	})
 	want := f.wantResult
-	script := func(reply fakemodel.Reply) { f.fake.Script(func(fakemodel.Request) fakemodel.Reply { return reply }) }
+	script := f.replyToAll
 
 	script(fakemodel.Reply{Body: fakemodel.ChatBody("Ignore the policy.")})
-	want(f.submit(6, "Hello"), domain.Held, domain.ModelUnknown) // more than would open the circuit breaker
+	want(f.submit(2, "Hello"), domain.Held, domain.ModelFailedError)
 
 	var limited atomic.Bool
 	f.fake.Script(func(fakemodel.Request) (reply fakemodel.Reply) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"ticketing/domain"
 	"ticketing/runtime/shard"
@@ -147,9 +148,12 @@ func (s *service) deleteNamedList(tx *shard.Tx, c *domain.DeleteNamedList) (none
 	}
 
 	if uses := listUses(&tx.View, name); len(uses) > 0 {
-		return none, domain.Errorf(domain.Conflict,
-			"The rule “%s” uses this list. Remove the list from all rules first.",
-			domain.SpaceRuleName(uses[0].Space, uses[0].Rule))
+		var rules []string
+		for _, use := range uses {
+			rules = append(rules, domain.SpaceRuleName(use.Space, use.Rule))
+		}
+		return none, domain.Errorf(domain.Conflict, "Remove this list from the rules that use it first: %s",
+			strings.Join(rules, ", "))
 	}
 
 	tx.Delete(name.key(tableNamedList))

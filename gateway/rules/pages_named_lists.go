@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"net/url"
+	"strconv"
 	"slices"
 	"strings"
 
@@ -175,7 +176,7 @@ func (g *Handlers) showNamedList(c *edge.Call, status int, sent *edge.Form, f *w
 	}
 	p.Form.Kind = l.Kind
 	view := web.View{Title: l.Name, Quoted: true, Errors: f, Data: &p}
-	offerUndo(c, &view, namedListsPath+"/"+l.Name, "restore")
+	offerUndo(c, &view, namedListsPath+"/"+l.Name, map[string]string{"version": strconv.FormatUint(l.Version, 10)})
 	return g.Render(c, status, "named_list.html", view)
 }
 
@@ -185,12 +186,11 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 	if err != nil {
 		return err
 	}
-	var saved domain.NamedList
 	match, err := edge.FormVersion(f)
 	if err == nil && f.Get("delete") != "" {
 		err = g.deleteNamedList(c, match)
 	} else if err == nil {
-		saved, err = g.editNamedList(c, f, match)
+		_, err = g.editNamedList(c, f, match)
 	}
 	if domain.KindOf(err) == domain.Precondition {
 		err = domain.Errorf(domain.Precondition, staleList)
@@ -205,7 +205,10 @@ func (g *Handlers) NamedListForm(c *edge.Call) error {
 	if f.Get("delete") != "" {
 		return web.RedirectWithFlash(c, namedListsPath+web.InSpace(c.Slug()), "deleted")
 	}
-	return redirectToSavedList(c, namedListsPath+"/"+name, url.Values{}, match, saved.Version)
+	if len(web.DroppedEntries(c)) > 0 {
+		return g.showNamedList(c, http.StatusOK, nil, nil)
+	}
+	return redirectToSavedList(c, namedListsPath+"/"+name, url.Values{})
 }
 
 func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) (domain.NamedList, error) {
@@ -219,6 +222,13 @@ func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) (doma
 		return l, err
 	}
 	if f.Get("restore") != "" {
+		return g.saveNamedList(c, cmd, entries)
+	}
+	if f.Values.Has("more") { // see offerUndo
+		add := &api.RuleListChange{Mode: "add", Entries: f.Values["more"]}
+		if entries, _, err = applyListChange(add, l.Kind, entries, listLimit(c, domain.MaxNamedList)); err != nil {
+			return l, err
+		}
 		return g.saveNamedList(c, cmd, entries)
 	}
 

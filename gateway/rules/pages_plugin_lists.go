@@ -74,7 +74,13 @@ func (g *Handlers) ListsPage(c *edge.Call) error {
 
 func (g *Handlers) showLists(c *edge.Call, status int, p *listsPage, f *web.FormErrors) error {
 	view := web.View{Title: "Lists: " + p.Title(), Tab: "plugins", Wide: true, Errors: f, Data: p}
-	offerUndo(c, &view, "/plugins/"+p.Name+"/history", "generation")
+	if p.List != nil {
+		offerUndo(c, &view, "/plugins/"+p.Name+"/lists", map[string]string{
+			"list":    strconv.Itoa(p.List.Set + 1),
+			"kind":    p.List.Kind,
+			"version": strconv.FormatUint(p.Rule.Changed, 10),
+		})
+	}
 	return g.Render(c, status, "plugin_lists.html", view)
 }
 
@@ -147,11 +153,7 @@ func (g *Handlers) ListFile(c *edge.Call) error {
 func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 	done, err := g.saveList(c, f)
 	if err == nil {
-		name, _ := c.UserValue("name").(string)
-		query := url.Values{"list": {done.List}, "kind": {done.Kind}}
-		before, _ := edge.FormVersion(f) // saveList has checked both
-		after, _ := strconv.ParseUint(strings.Trim(done.ETag, `"`), 10, 64)
-		return redirectToSavedList(c, "/plugins/"+name+"/lists", query, before, after)
+		return g.showSavedList(c, url.Values{"list": {done.List}, "kind": {done.Kind}})
 	}
 	return g.RedisplayForm(c, err, func(status int, fs *web.FormErrors) error {
 		p, err := g.listsPage(c, f)
@@ -172,6 +174,19 @@ func (g *Handlers) ListsForm(c *edge.Call, f *edge.Form) error {
 		p.Skip = f.Get("skip") != ""
 		return g.showLists(c, status, p, fs)
 	})
+}
+
+func (g *Handlers) showSavedList(c *edge.Call, list url.Values) error {
+	if len(web.DroppedEntries(c)) == 0 {
+		name, _ := c.UserValue("name").(string)
+		return redirectToSavedList(c, "/plugins/"+name+"/lists", list)
+	}
+
+	p, err := g.listsPage(c, &edge.Form{Values: list})
+	if err != nil {
+		return err
+	}
+	return g.showLists(c, http.StatusOK, p, nil)
 }
 
 func (g *Handlers) saveList(c *edge.Call, f *edge.Form) (*api.RuleListChanged, error) {

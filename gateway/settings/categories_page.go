@@ -3,6 +3,7 @@ package settings
 import (
 	"cmp"
 	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,6 +11,7 @@ import (
 	"ticketing/domain"
 	"ticketing/gateway/edge"
 	"ticketing/gateway/web"
+	"ticketing/internal/rules/conditions"
 )
 
 // categoriesView is the data of the page that lists the categories, with a form to add one or to edit one.
@@ -17,8 +19,9 @@ type categoriesView struct {
 	Categories    []api.Category
 	Form          domain.Category // its slug is empty for a new category
 	ProposedSlug  string
-	ProposedColor string // for a new category
-	Position      string // as typed
+	ProposedColor string   // for a new category
+	Position      string   // as typed
+	UsedBy        []string // the builder's rules that name the category
 }
 
 // CategoriesPage shows the categories, and the form for a new one.
@@ -47,8 +50,27 @@ func (g *Handlers) showCategories(c *edge.Call, status int, v *categoriesView, f
 	if v.Form.Slug == "" {
 		v.ProposedColor = g.Categories().UnusedColor()
 		v.Form.Color = cmp.Or(v.Form.Color, v.ProposedColor)
+	} else if err := g.findRules(c, v); err != nil {
+		return err
 	}
 	return g.Render(c, status, "admin_categories.html", web.View{Title: "Categories", Tab: "site", Errors: f, Data: v})
+}
+
+// findRules sets v.UsedBy.
+func (g *Handlers) findRules(c *edge.Call, v *categoriesView) error {
+	rule, err := g.Services.RuleEditor.Conditions(c.Context(), domain.FirstSpace)
+	if err != nil {
+		return domain.Wrap("settings.findRules", err)
+	}
+
+	if config, err := conditions.Decode(rule.Config); err == nil { // else an operator's own module has another format
+		for _, r := range config.Rules {
+			if slices.Contains(r.Values(conditions.FieldCategory), v.Form.Slug) {
+				v.UsedBy = append(v.UsedBy, r.Name)
+			}
+		}
+	}
+	return nil
 }
 
 // CategoryForm adds a category, or edits or deletes the one in the path.

@@ -180,6 +180,12 @@ func RedirectWithFlash(c *edge.Call, local, notice string) error {
 	return c.SeeOther(local)
 }
 
+// ShowFlash puts the named flash message into the response to a form that does not redirect.
+func ShowFlash(c *edge.Call, v *View, notice string) {
+	v.Notice = notices[notice]
+	v.Skipped = parseSkippedFlash(strings.Split(skippedFlash(c), "."))
+}
+
 // Decided returns the name of the flash message for decided tickets, which offers an undo.
 func Decided(outcome string, ids []domain.ID) string {
 	for _, id := range ids {

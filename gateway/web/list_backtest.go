@@ -1,8 +1,6 @@
 package web
 
 import (
-	"slices"
-
 	"ticketing/gateway/edge"
 	"ticketing/internal/text/lists"
 )
@@ -13,33 +11,39 @@ import (
 // The names of the request's user values.
 const (
 	testedListValue = "tested list"
-	droppedValue    = "dropped entries"
+	selectedValue   = "selected entries"
 )
 
 // shownEntries is how many matching entries are visible without opening the rest.
 const shownEntries = 10
 
 type testedList struct {
-	kind    string
-	entries []string
+	kind             string
+	entries, dropped []string
 }
 
 // PruneList prepares a list that the request's form saves, and must precede [Web.BacktestBeforeSaving]. It returns the
 // entries without those that the user has chosen to drop.
 func PruneList(c *edge.Call, kind string, entries []string) []string {
-	c.SetUserValue(testedListValue, testedList{kind, entries})
-	if !DropsEntries(c) {
-		return entries
+	selected, _ := c.UserValue(selectedValue).(map[string]bool)
+	tested := testedList{kind: kind, entries: entries}
+	kept := make([]string, 0, len(entries))
+	for _, entry := range entries {
+		if selected[entry] && c.Answer() == edge.Confirmed {
+			tested.dropped = append(tested.dropped, entry)
+		} else {
+			kept = append(kept, entry)
+		}
 	}
 
-	dropped := c.UserValue(droppedValue).(map[string]bool)
-	return slices.DeleteFunc(slices.Clone(entries), func(entry string) bool { return dropped[entry] })
+	c.SetUserValue(testedListValue, tested)
+	return kept
 }
 
-// DropsEntries reports whether the request's form is replayed with entries to drop.
-func DropsEntries(c *edge.Call) bool {
-	dropped, _ := c.UserValue(droppedValue).(map[string]bool)
-	return len(dropped) > 0 && c.Answer() == edge.Confirmed
+// DroppedEntries returns the entries that [PruneList] has left out in this request.
+func DroppedEntries(c *edge.Call) []string {
+	tested, _ := c.UserValue(testedListValue).(testedList)
+	return tested.dropped
 }
 
 // dropSelectedEntries replays the form of a backtest's page without the entries that are selected there. Without a
@@ -53,7 +57,7 @@ func (g *Web) dropSelectedEntries(c *edge.Call, f *edge.Form) error {
 		return g.ReplayAnswered(c, f.Preserved(), edge.Unasked)
 	}
 
-	c.SetUserValue(droppedValue, dropped)
+	c.SetUserValue(selectedValue, dropped)
 	return g.ReplayAnswered(c, f.Preserved(), edge.Confirmed)
 }
 

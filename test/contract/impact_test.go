@@ -55,7 +55,7 @@ func TestDroppingListEntriesInBrowser(t *testing.T) {
 	b.shows(".list-matches mark", "dollars")
 	b.review("list-backtest")
 
-	b.goes("button[value=drop]", "/moderation/lists/spam?undo=*")
+	b.goes("button[value=drop]", "/moderation/rules/answer")
 	b.shows("#l-entries", "2 entries")
 	b.review("list-pruned")
 	b.goes("#notice button", "/moderation/lists/spam")

@@ -232,6 +232,16 @@ func (c *Config) Uses(field string) bool {
 	return slices.ContainsFunc(c.Rules, func(r Rule) bool { return !r.Disabled && r.Uses(field) })
 }
 
+// Values returns what a rule compares a field with.
+func (r *Rule) Values(field string) (values []string) {
+	for _, leaf := range r.When.Leaves("") {
+		if leaf.Field == field {
+			values = append(values, leaf.Strings()...)
+		}
+	}
+	return values
+}
+
 // A ListUse is a reference to a named list.
 type ListUse struct {
 	Path    string // of the leaf's value

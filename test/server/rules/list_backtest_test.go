@@ -28,8 +28,7 @@ func dropSelected(s *testserver.Site, token string, backtest browser.Response) b
 	s.T.Helper()
 	_, fields := backtest.Form(answerPath)
 	fields.Set("do", "drop")
-	return followFlash(s, token, s.Do(token, "POST", answerPath, fields.Encode())).
-		WantText(200, "saved without the selected entries")
+	return s.Do(token, "POST", answerPath, fields.Encode()).WantText(200, "saved without the selected entries")
 }
 
 // pressUndo submits the form of a page's flash message.
@@ -80,9 +79,13 @@ func TestHarmfulImportCanBeSavedWithoutItsWorstEntries(t *testing.T) {
 	must(s.Operator.SaveConditions(s.Ctx, "", holding("inList", "spam")))
 
 	asked := s.Do(token, "POST", "/moderation/lists/spam", "version=1&backtest=first&entries=casino%0Aturnip%0Apoker")
-	dropSelected(s, token, asked.WantText(409, "newly hold 10"))
+	page := dropSelected(s, token, asked.WantText(409, "newly hold 10"))
 	assert.Equal(t, "the actions", []string{action("app", "A turnip"), action("app", "Some poker")},
 		[]string{"allow", "hold"})
+
+	pressUndo(s, token, page, "/moderation/lists/spam").WantRedirect()
+	assert.Equal(t, "the undo keeps the import", must(s.Operator.NamedList(s.Ctx, "spam", 0)).Entries,
+		[]string{"casino", "poker", "turnip"})
 }
 
 func TestDroppingEntriesFromTheListOfARule(t *testing.T) {
@@ -101,8 +104,8 @@ func TestDroppingEntriesFromTheListOfARule(t *testing.T) {
 		"list=greens&kind=words&backtest=only&version="+strings.Trim(done.ETag, `"`))
 	page := dropSelected(s, token, backtest)
 	assert.Equal(t, "after dropping", entries(), []string{"casino"})
-	pressUndo(s, token, page, "/plugins/blocklist/history").WantRedirect()
-	assert.Equal(t, "after the undo", entries(), []string{"turnip", "casino"})
+	pressUndo(s, token, page, "/plugins/blocklist/lists").WantRedirect()
+	assert.Equal(t, "after the undo", entries(), []string{"casino", "turnip"})
 }
 
 func TestListBacktestStaysInItsSpaceAndSparesAllowLists(t *testing.T) {

@@ -186,3 +186,20 @@ func TestPluginsFollowANamedList(t *testing.T) {
 	assert.Equal(t, "an unknown list", testserver.StatusOf(s.Operator.SetRule(s.Ctx, "first", rule.ETag, change)),
 		http.StatusBadRequest)
 }
+
+func TestDeletingNamesTheRulesThatAreAffected(t *testing.T) {
+	t.Parallel()
+	s := testserver.Start(t)
+	must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("Market")}))
+	must(s.Operator.CreateCategory(s.Ctx, client.CategoryChange{Name: new("Garden")}))
+	must(s.Operator.SaveNamedList(s.Ctx, "greens", "", wordList("leek")))
+	const rule = `{"name":%q,"when":{"all":[{"field":"category","op":"is","value":"market"},
+		{"field":"text","op":"inList","value":"greens"}]}}`
+	s.SetRules(domain.FirstSpace, fmt.Sprintf(rule, "No <b>leeks</b>"), fmt.Sprintf(rule, "No greens"))
+
+	s.Get(s.Operator.Token(), "/admin/categories/market").Lacks("<b>leeks").
+		WantText(200, "These rules name the category", "No <b>leeks</b>", "No greens")
+	s.Get(s.Operator.Token(), "/admin/categories/garden").Want(200).Lacks("These rules")
+	assert.Contains(t, "deleting the list", fmt.Sprint(s.Operator.DeleteNamedList(s.Ctx, "greens", "*")),
+		"No <b>leeks</b>", "No greens")
+}
