@@ -58,8 +58,10 @@ func unknown(reason string) Answer { return Answer{Rationale: reason} }
 func evasive(reason string) Answer { return Answer{Evasive: true, Rationale: reason} }
 
 func unfinished() Answer {
-	return Answer{outOfTokens: true, Rationale: "The model reached its token limit before it finished the answer. " +
-		"Raise the limit, or lower the reasoning effort."}
+	answer := unknown("The model reached its token limit before it finished the answer. " +
+		"Raise the limit, or lower the reasoning effort.")
+	answer.outOfTokens = true
+	return answer
 }
 
 // bounded enforces the limits, and removes the key in case the endpoint echoed it.
