@@ -27,7 +27,7 @@ func TestStatusAndRestoreOfAScheduledBackup(t *testing.T) {
 	poll(t, func() (string, error) { return succeed(t, "", "status", "--data", data), nil },
 		func(out string) bool { return strings.Contains(out, "The last backup was verified. (") })
 	remote := []string{"status", "--url", s.URL, "--token", s.Operator.Token(), "--json"}
-	if report := decode[domain.HealthReport](t, succeed(t, "", remote...)); !report.Healthy || len(report.Checks) != 14 {
+	if report := decode[domain.HealthReport](t, succeed(t, "", remote...)); !report.Healthy || len(report.Checks) != 15 {
 		t.Errorf("%+v", report)
 	}
 
