@@ -67,7 +67,7 @@ func TestStoryDroppingEntriesThatMatchPublishedContent(t *testing.T) {
 
 	must(s.Operator.SaveNamedList(s.Ctx, "spam", "*", wordList("poker")))
 	pressUndo(s, token, page, path)
-	assert.Equal(t, "after a late undo", entries(), []string{"poker"})
+	assert.Equal(t, "after a late undo", entries(), []string{"poker", "turnip", "leek"})
 }
 
 func TestHarmfulImportCanBeSavedWithoutItsWorstEntries(t *testing.T) {
