@@ -142,6 +142,20 @@ func TestPublishedContentIsCheckedAfterAnOutage(t *testing.T) {
 	}
 }
 
+func TestCreditThatCoversOnlyTheProbeHoldsNothing(t *testing.T) {
+	t.Parallel()
+	clock := new(later)
+	f := newModelForum(t, open(t, vfs.NewMem(), clock), func(*domain.ModelSettings) {})
+	f.replyToOddTexts(fakemodel.Reply{Status: http.StatusPaymentRequired})
+	ids := f.submit(1, oddWord)
+	f.awaitOpenCircuit(clock)
+	f.wantStatus(ids[0], domain.Approved)
+
+	f.fake.Script(fakemodel.Default)
+	clock.by.Add(int64(time.Hour))
+	f.wantResult(ids, domain.Approved, domain.ModelClean)
+}
+
 func TestOutageSendsOnlyProbesAndEndsAfterADay(t *testing.T) {
 	t.Parallel()
 	clock := new(later)

@@ -32,6 +32,8 @@ func (l *lane) suspended() bool { return l.breaker.open || l.pause.delay == maxP
 // needsProbe reports whether a failure has to be confirmed before it affects other requests.
 func (l *lane) needsProbe(failed *modelclient.Error, now time.Time) bool {
 	switch {
+	case failed.Unpaid():
+		return false
 	case failed.Kind != modelclient.RateLimited:
 		return true
 	case l.pause.waiting(now):

@@ -114,7 +114,8 @@ func (c *Client) askChat(ctx context.Context, e *Endpoint, text Text, moreRoom b
 // lacksRoom reports whether a lower token limit might mend an error response.
 func (r response) lacksRoom() bool {
 	_, generated := r.failedGeneration()
-	return r.status/100 == 4 && r.status != http.StatusUnauthorized && !generated && r.mentions("tokens", "context")
+	aboutAccount := r.status == http.StatusUnauthorized || r.status == http.StatusPaymentRequired
+	return r.status/100 == 4 && !aboutAccount && !generated && r.mentions("tokens", "context")
 }
 
 func (c *Client) remember(key dialectKey, d dialect) {

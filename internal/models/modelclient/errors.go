@@ -45,8 +45,11 @@ func (e *Error) Error() string { return e.Message }
 
 // Rejected reports whether the endpoint has turned the request down, rather than failed or asked to wait.
 func (e *Error) Rejected() bool {
-	return e.Kind == NoVerdict || (e.Status/100 == 4 && !e.Temporary())
+	return e.Kind == NoVerdict || (e.Status/100 == 4 && !e.Temporary() && !e.Unpaid())
 }
+
+// Unpaid reports whether the account's credit does not cover the request, even if it would cover a shorter one.
+func (e *Error) Unpaid() bool { return e.Status == http.StatusPaymentRequired }
 
 // Temporary reports whether the same request may succeed a moment later. A call that has used up its time does not
 // count, because a repetition would be billed again.
@@ -86,7 +89,7 @@ func statusError(res response, e *Endpoint) *Error {
 		err.Kind, detail = Unauthorized, "Check the API key." // the provider's message may quote a part of the key
 	case status == http.StatusPaymentRequired, res.mentions("insufficient_quota"):
 		err.Kind = NoQuota
-	case status == http.StatusTooManyRequests:
+	case res.rateLimited():
 		err.Kind = RateLimited
 	case status == http.StatusRequestTimeout, status == http.StatusGatewayTimeout:
 		err.Kind = Timeout
@@ -99,6 +102,11 @@ func statusError(res response, e *Endpoint) *Error {
 	}
 	err.Message = strings.TrimSpace(err.Message + " " + detail)
 	return err
+}
+
+// rateLimited reports whether the response asks to wait. Groq uses the status 413 for its limit of tokens per minute.
+func (r response) rateLimited() bool {
+	return r.status == http.StatusTooManyRequests || errorFields(r.body)["code"] == "rate_limit_exceeded"
 }
 
 // errorFields returns the object that describes an error. It is nil for anything but JSON, such as a proxy's page.

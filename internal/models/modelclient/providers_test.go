@@ -137,6 +137,22 @@ func TestServerThatRefusesALimitRefusesNoText(t *testing.T) {
 	}
 }
 
+func TestLowCreditDoesNotLowerTheLimitForGood(t *testing.T) {
+	model, client, e := start(t, Chat)
+	model.Script(func(fakemodel.Request) fakemodel.Reply {
+		if len(model.Requests()) == 1 {
+			return fakemodel.Reply{Status: 402, Body: `{"error":{"message":"Add credits, or use fewer max_tokens."}}`}
+		}
+		return fakemodel.Reply{}
+	})
+	if _, err := client.Classify(t.Context(), e, Text{Body: "hello"}); kindOf(err) != NoQuota {
+		t.Errorf("without credit: %v", err)
+	}
+	if _, err := client.Classify(t.Context(), e, Text{Body: "hello"}); err != nil || !hasLimit(model.Requests()[1], 4096) {
+		t.Errorf("with credit: %v, %s", err, model.Requests()[1].Body)
+	}
+}
+
 func TestProviderErrors(t *testing.T) {
 	model, client, e := start(t, Chat)
 	for _, tc := range []struct {
@@ -153,6 +169,7 @@ func TestProviderErrors(t *testing.T) {
 		{400, `[{"error":{"code":400,"message":"Please pass a valid API key"}}]`, "valid API key", false},
 		{429, `{"error":{"type":"insufficient_quota","code":"credit_balance_exhausted"}}`, "429", false},
 		{400, `[]`, "400", false},
+		{413, `{"error":{"code":"rate_limit_exceeded","message":"Too many tokens per minute"}}`, "per minute", true},
 	} {
 		model.Script(always(fakemodel.Reply{Status: tc.status, Body: tc.body}))
 		_, err := client.Classify(t.Context(), e, Text{Body: "hello"})

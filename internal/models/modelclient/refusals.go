@@ -49,6 +49,7 @@ func (r response) refusal(text Text) (answer Answer, ok bool) {
 	switch {
 	case answer.Outcome == Violation:
 		return answer, true
+	case r.rateLimited():
 	case r.status == http.StatusRequestEntityTooLarge, r.status == http.StatusBadRequest &&
 		says("comment_too_long", "too many bytes", "context_length", "context length", "context_size", "context size"):
 		return refused("The text is too long for the model."), true
