@@ -224,7 +224,8 @@ func (g *Handlers) editNamedList(c *edge.Call, f *edge.Form, match uint64) (doma
 	if f.Get("restore") != "" {
 		return g.saveNamedList(c, cmd, entries)
 	}
-	if f.Values.Has("more") { // from offerUndo; adding entries overwrites no later change
+	if f.Values.Has("more") {
+		// The undo button only adds entries, so it overwrites no later change.
 		cmd.IfMatch = l.Version
 		add := &api.RuleListChange{Mode: "add", Entries: f.Values["more"]}
 		if entries, _, err = applyListChange(add, l.Kind, entries, listLimit(c, domain.MaxNamedList)); err != nil {

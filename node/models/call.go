@@ -15,6 +15,7 @@ import (
 //
 // No list of refusals can be complete, and a text can also cause a timeout or a server error. A call that fails or gets
 // no verdict is therefore followed by a probe with a fixed text, and counts against the endpoint only if that fails.
+// [lane.needsProbe] has the exceptions.
 type call struct {
 	answer   domain.ModelAnswer // its Verdict is empty if the request has to stay queued
 	reserved bool               // the call was taken from the budget

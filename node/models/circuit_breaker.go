@@ -3,7 +3,7 @@ package models
 import "time"
 
 const (
-	breakerThreshold = 5 // consecutive failed probes
+	breakerThreshold = 5 // consecutive failures of the endpoint
 	breakerCooldown  = 15 * time.Second
 )
 
